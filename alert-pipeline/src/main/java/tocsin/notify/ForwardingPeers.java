@@ -5,12 +5,11 @@ import tocsin.cluster.ClusterView;
 import java.time.Duration;
 import java.util.List;
 
-/// Passes on everything that a [ClusterView] knows. A method that is missing here would silently
-/// get that interface's default.
-class ForwardingPeers implements Peers {
+/// Passes on everything that a [ClusterView] knows.
+public class ForwardingPeers implements Peers {
     private final ClusterView cluster;
 
-    ForwardingPeers(ClusterView cluster) {
+    protected ForwardingPeers(ClusterView cluster) {
         this.cluster = cluster;
     }
 

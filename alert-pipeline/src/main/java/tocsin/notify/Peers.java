@@ -1,17 +1,13 @@
 package tocsin.notify;
 
 import tocsin.cluster.ClusterView;
+import tocsin.cluster.LoneView;
 import tocsin.cluster.RendezvousHash;
 
 import java.util.List;
 
 /// The cluster as delivery sees it: the live members, and which of them are ready to send.
 public interface Peers extends ClusterView {
-    @Override
-    String self();
-
-    @Override
-    List<String> live();
 
     /// The live members that are ready to send and have the same routing tree. This member need not
     /// be among them.
@@ -36,36 +32,8 @@ public interface Peers extends ClusterView {
         return false;
     }
 
-    @Override
-    default boolean isInMajority() {
-        return true;
-    }
-
-    @Override
-    default boolean isInformed() {
-        return true;
-    }
-
-    @Override
-    void watch(Runnable listener);
-
     /// A member without peers.
     static Peers alone(String self) {
-        return new Peers() {
-            @Override
-            public String self() {
-                return self;
-            }
-
-            @Override
-            public List<String> live() {
-                return List.of(self);
-            }
-
-            @Override
-            public void watch(Runnable listener) {
-                // The view of a member that is alone never changes.
-            }
-        };
+        return new ForwardingPeers(new LoneView(self));
     }
 }

@@ -177,6 +177,46 @@ final class World {
 
     private record Seen(Member member, PeerNetwork network) implements Peers {
         @Override
+        public boolean isInformed() {
+            return true;
+        }
+
+        @Override
+        public boolean hasStalled() {
+            return false;
+        }
+
+        @Override
+        public Duration lag(String peer) {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public Duration backlog() {
+            return Duration.ZERO;
+        }
+
+        @Override
+        public boolean isFlapping(String peer) {
+            return false;
+        }
+
+        @Override
+        public boolean isStarting(String peer) {
+            return false;
+        }
+
+        @Override
+        public boolean hasWrongClock() {
+            return false;
+        }
+
+        @Override
+        public boolean isFit() {
+            return true;
+        }
+
+        @Override
         public String self() {
             return member.name;
         }

@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 import tocsin.testkit.Skewed;
@@ -48,8 +49,8 @@ class HandOverTest {
 
         Member(String name) {
             this.name = name;
-            var around =
-                    new RuleManager.Surroundings(
+            var dependencies =
+                    new RuleDependencies(
                             process,
                             task -> process.after(Duration.ofMillis(random.nextInt(1_000)), task),
                             network.start(name),
@@ -61,7 +62,7 @@ class HandOverTest {
                             new RuleMetrics(new PrometheusRegistry()));
             var opened =
                     RuleManager.open(
-                            around,
+                            dependencies,
                             new RuleSettings(
                                     INTERVAL,
                                     Duration.ZERO,

@@ -12,6 +12,7 @@ import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleGroupMark.Tick;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 import tocsin.yaml.Problems;
@@ -109,8 +110,8 @@ class PlacementTest {
     private void start(String member, int known) {
         Replication replication = network.start(member);
         var own = new Own(member);
-        var around =
-                new RuleManager.Surroundings(
+        var dependencies =
+                new RuleDependencies(
                         loop,
                         task -> loop.after(Duration.ofSeconds(1), task),
                         replication,
@@ -120,7 +121,7 @@ class PlacementTest {
                         (text, _) -> text,
                         seenBy(member),
                         new RuleMetrics(new PrometheusRegistry()));
-        var opened = RuleManager.open(around, settings());
+        var opened = RuleManager.open(dependencies, settings());
         loop.settle();
         RuleManager manager = opened.join();
         pass(Duration.ofMillis(20)); // replicated state arrives before the rules load

@@ -17,6 +17,7 @@ import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
@@ -81,7 +82,7 @@ final class TestCluster {
             manager =
                     await(
                             RuleManager.open(
-                                    new RuleManager.Surroundings(
+                                    new RuleDependencies(
                                             process,
                                             task -> process.after(pace.get(), task),
                                             network.start(name),

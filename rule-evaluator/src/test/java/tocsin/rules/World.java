@@ -15,6 +15,7 @@ import tocsin.rules.internal.replicated.GroupAssignment;
 import tocsin.rules.internal.replicated.GroupAssignmentSchema;
 import tocsin.rules.internal.replicated.GroupPlace;
 import tocsin.rules.internal.replicated.GroupPlaceSchema;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.rules.internal.time.Slots;
 import tocsin.testkit.HomeReplication;
 import tocsin.testkit.SimLoop;
@@ -79,8 +80,8 @@ final class World implements Expressions, SampleSink, Replication {
     RuleManager manager = manager();
 
     private RuleManager manager() {
-        var around =
-                new RuleManager.Surroundings(
+        var dependencies =
+                new RuleDependencies(
                         member,
                         task -> loop.after(nextDelay(), task),
                         this,
@@ -98,7 +99,7 @@ final class World implements Expressions, SampleSink, Replication {
                         "http://tocsin",
                         Labels.EMPTY,
                         operation);
-        var opened = RuleManager.open(around, settings);
+        var opened = RuleManager.open(dependencies, settings);
         loop.settle();
         return opened.join();
     }

@@ -257,7 +257,7 @@ class ArchitectureTest {
         assertThat(CLASSES.size()).isGreaterThan(300);
         assertThat(CLASSES.contain("tocsin.mesh.Mesh")).isTrue();
         assertThat(CLASSES.contain("tocsin.dispatch.Dispatcher")).isTrue();
-        assertThat(CLASSES.contain("tocsin.rules.RuleManager")).isTrue();
+        assertThat(CLASSES.contain("tocsin.rules.internal.schedule.RuleManager")).isTrue();
     }
 
     private static boolean is(JavaAccess<?> access, Map<String, Set<String>> forbidden) {

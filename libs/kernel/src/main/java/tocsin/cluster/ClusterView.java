@@ -23,15 +23,11 @@ public interface ClusterView {
 
     /// Whether this member has just been unable to run for longer than peers wait for its replies.
     /// It may then lack what they did meanwhile, although [#isInformed] is true.
-    default boolean hasStalled() {
-        return false;
-    }
+    boolean hasStalled();
 
     /// The longest time that a live peer has recently taken to acknowledge a write. Zero if it has
     /// acknowledged none.
-    default Duration lag(String peer) {
-        return Duration.ZERO;
-    }
+    Duration lag(String peer);
 
     /// The longest [#lag] of a live peer.
     default Duration longestLag() {
@@ -40,30 +36,20 @@ public interface ClusterView {
 
     /// The longest time that a peer's message has recently waited for this loop. What this member
     /// knows of its peers may be that old.
-    default Duration backlog() {
-        return Duration.ZERO;
-    }
+    Duration backlog();
 
     /// Whether a peer keeps leaving and returning, so that it should be given no work.
-    default boolean isFlapping(String peer) {
-        return false;
-    }
+    boolean isFlapping(String peer);
 
     /// Whether a live peer has yet to recover its state. What it announced before is out of date.
-    default boolean isStarting(String peer) {
-        return false;
-    }
+    boolean isStarting(String peer);
 
     /// Whether this member's system clock is far from the majority's.
-    default boolean hasWrongClock() {
-        return false;
-    }
+    boolean hasWrongClock();
 
     /// False while this member has a fault that its peers lack, such as a wrong clock or a failing
     /// disk. They should then send and evaluate in its place.
-    default boolean isFit() {
-        return !hasWrongClock();
-    }
+    boolean isFit();
 
     /// Adds a listener that is called, on any thread, when [#live], [#hasWrongClock] or [#isFit]
     /// changes, or [#isInformed] becomes true.

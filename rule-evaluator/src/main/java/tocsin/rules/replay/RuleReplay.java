@@ -13,14 +13,15 @@ import tocsin.replica.LoneReplication;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.Restoration;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.rules.replay.internal.OpaqueSource;
 
 import java.time.Duration;
@@ -90,8 +91,8 @@ public final class RuleReplay {
         this.loop = loop;
         this.storages = new ReplayedStorages(parts, historyOf, end.toEpochMilli());
         MemoryBudget memory = parts.limits().evaluations().budget();
-        var around =
-                new RuleManager.Surroundings(
+        var dependencies =
+                new RuleDependencies(
                         loop,
                         Runnable::run,
                         new LoneReplication(),
@@ -103,7 +104,7 @@ public final class RuleReplay {
                         new RuleMetrics(new PrometheusRegistry()));
         var opened =
                 RuleManager.open(
-                        around,
+                        dependencies,
                         parts.settings().with(Restoration.NONE),
                         () -> SampleCoverage.ALL,
                         memory);

@@ -14,15 +14,15 @@ import tocsin.replica.LoneReplication;
 import tocsin.rules.AlertState;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.Restoration;
-import tocsin.rules.RuleBench;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.TemplateExpander;
+import tocsin.rules.internal.schedule.RuleBench;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.rules.unittest.RuleTestFile.AlertCheck;
@@ -137,8 +137,8 @@ public final class RuleTestRun {
     }
 
     private RuleBench bench(List<RuleGroupSpec> groups, Surroundings with) {
-        var around =
-                new RuleManager.Surroundings(
+        var dependencies =
+                new RuleDependencies(
                         loop,
                         Runnable::run,
                         new LoneReplication(),
@@ -156,7 +156,7 @@ public final class RuleTestRun {
                         test.externalUrl(),
                         test.externalLabels(),
                         RuleSettings.Operation.DEFAULT.with(Restoration.NONE));
-        return new RuleBench(loop, around, settings, groups);
+        return new RuleBench(loop, dependencies, settings, groups);
     }
 
     private List<RuleGroupView> views() {

@@ -8,8 +8,9 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.replica.LoneReplication;
 import tocsin.rules.GroupOwnership;
-import tocsin.rules.RuleManager;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleMetrics;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RulesPart;
@@ -136,7 +137,7 @@ public final class RuleScenario {
     private RuleManager undisturbed() {
         var opened =
                 RuleManager.open(
-                        new RuleManager.Surroundings(
+                        new RuleDependencies(
                                 loop,
                                 loop,
                                 new LoneReplication(),

@@ -28,7 +28,7 @@ import tocsin.problem.internal.AbsenceSchema;
 import tocsin.problem.internal.RetirementSchema;
 import tocsin.receipt.internal.ReceiptSchema;
 import tocsin.replica.MapSchema;
-import tocsin.rules.RuleMaps;
+import tocsin.rules.internal.schedule.RuleMaps;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.forms.SubmissionSchema;
 import tocsin.server.member.configuration.VariablesSchema;

@@ -43,11 +43,12 @@ import tocsin.promql.source.SourceException;
 import tocsin.receipt.internal.FollowUp;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleFile;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 import tocsin.server.member.alerts.OnCallPart;
 import tocsin.storage.local.LocalStore;
@@ -180,7 +181,7 @@ final class ResumedMember implements AutoCloseable {
                         new EngineMetrics(registry));
         var manager =
                 RuleManager.open(
-                        new RuleManager.Surroundings(
+                        new RuleDependencies(
                                 loop,
                                 loop,
                                 mesh,

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterView;
 import tocsin.loop.EventLoop;
-import tocsin.notify.Peers;
+import tocsin.notify.ForwardingPeers;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,12 +28,12 @@ import java.util.function.IntSupplier;
 ///
 /// Members announce their mode as a mesh capability, which always describes the running process.
 /// Thread-safe if the cluster's member list is.
-public final class MemberModes implements Peers {
+public final class MemberModes extends ForwardingPeers {
     private static final Logger LOG = LoggerFactory.getLogger(MemberModes.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     /// Only shared capabilities are visible. This one distinguishes a peer in the other mode from
-    /// one that is not connected or runs 0.1.0.
+    /// one that is not connected.
     private static final String ANNOUNCES_MODE = "delivery-mode";
 
     private final ClusterView cluster;
@@ -55,6 +55,7 @@ public final class MemberModes implements Peers {
             BiPredicate<String, String> supports,
             IntSupplier unreachable,
             boolean shadow) {
+        super(cluster);
         this.unreachable = unreachable;
         this.cluster = cluster;
         this.supports = supports;
@@ -175,60 +176,5 @@ public final class MemberModes implements Peers {
             live.removeIf(this::isInOtherMode);
         }
         return live;
-    }
-
-    @Override
-    public String self() {
-        return cluster.self();
-    }
-
-    @Override
-    public boolean isInMajority() {
-        return cluster.isInMajority();
-    }
-
-    @Override
-    public boolean isInformed() {
-        return cluster.isInformed();
-    }
-
-    @Override
-    public boolean hasWrongClock() {
-        return cluster.hasWrongClock();
-    }
-
-    @Override
-    public boolean isFit() {
-        return cluster.isFit();
-    }
-
-    @Override
-    public boolean isStarting(String peer) {
-        return cluster.isStarting(peer);
-    }
-
-    @Override
-    public Duration lag(String peer) {
-        return cluster.lag(peer);
-    }
-
-    @Override
-    public Duration backlog() {
-        return cluster.backlog();
-    }
-
-    @Override
-    public boolean isFlapping(String peer) {
-        return cluster.isFlapping(peer);
-    }
-
-    @Override
-    public boolean hasStalled() {
-        return cluster.hasStalled();
-    }
-
-    @Override
-    public void watch(Runnable listener) {
-        cluster.watch(listener);
     }
 }

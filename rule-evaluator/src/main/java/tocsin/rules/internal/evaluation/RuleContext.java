@@ -5,9 +5,9 @@ import tocsin.memory.MemoryBudget;
 import tocsin.replica.Replication;
 import tocsin.rules.AlertSink;
 import tocsin.rules.Expressions;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupSchema;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleStateSchema;
 import tocsin.rules.SampleSink;
@@ -60,9 +60,9 @@ public record RuleContext(
         EvaluationMetrics metrics) {
     /// Opens the replicated maps of alerts and progress. Call it on the rules loop.
     public static RuleContext open(
-            RuleManager.Surroundings around, RuleSettings settings, MemoryBudget budget) {
-        EventLoop loop = around.loop();
-        Replication replication = around.replication();
+            RuleDependencies dependencies, RuleSettings settings, MemoryBudget budget) {
+        EventLoop loop = dependencies.loop();
+        Replication replication = dependencies.replication();
         var memory = new RuleMemory(budget);
         var stateMap = replication.open(new RuleStateSchema(), loop);
         var timelineMap = replication.open(new AlertTimelineSchema(), loop);
@@ -76,19 +76,23 @@ public record RuleContext(
         var config = new CurrentSettings(settings);
         return new RuleContext(
                 loop,
-                around.io(),
-                new RuleTasks(loop, around.io()),
-                around.ownership().self(),
+                dependencies.io(),
+                new RuleTasks(loop, dependencies.io()),
+                dependencies.ownership().self(),
                 config,
                 RuleTiming.DEFAULT,
-                around.expressions(),
-                around.samples(),
-                around.alerts(),
-                around.templates(),
+                dependencies.expressions(),
+                dependencies.samples(),
+                dependencies.alerts(),
+                dependencies.templates(),
                 new AlertingRules(states, timelines, ledger, memory, config::settings),
                 new StoredAlerts(states, timelines, ledger),
                 new RivalChanges(
-                        around.ownership().self(), loop::now, stateMap, timelineMap, ledgerMap),
+                        dependencies.ownership().self(),
+                        loop::now,
+                        stateMap,
+                        timelineMap,
+                        ledgerMap),
                 new GroupProgress(
                         replication.open(new RuleGroupSchema(), loop),
                         replication.open(new GroupCheckpointSchema(), loop),
@@ -97,7 +101,7 @@ public record RuleContext(
                 new Permits(config),
                 new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
                 memory,
-                new EvaluationMetrics(around.metrics().registry(), loop::monotonicNanos));
+                new EvaluationMetrics(dependencies.metrics().registry(), loop::monotonicNanos));
     }
 
     /// A group with the current settings and storages.

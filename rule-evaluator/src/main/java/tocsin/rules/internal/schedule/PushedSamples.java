@@ -6,8 +6,8 @@ import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleAlertKey;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleManager;
 import tocsin.rules.internal.backlog.Arrivals;
 import tocsin.rules.internal.backlog.Backlogs;
 import tocsin.rules.internal.evaluation.RuleContext;
@@ -65,14 +65,14 @@ final class PushedSamples implements LateSamples {
 
     /// @param groups a live view of the running groups
     PushedSamples(
-            RuleManager.Surroundings around,
+            RuleDependencies dependencies,
             RuleContext context,
             Map<String, GroupScheduler> groups) {
         this.context = context;
         this.loop = context.loop();
         this.timing = context.timing().rewinding();
-        this.cluster = around.ownership();
-        this.statuses = around.replication().open(new RewindStatusSchema(), loop);
+        this.cluster = dependencies.ownership();
+        this.statuses = dependencies.replication().open(new RewindStatusSchema(), loop);
         Supplier<Duration> maxSettle = () -> context.settings().operation().maxSettle();
         this.settle = new Settle(loop, context.timing().settling(), maxSettle);
         settle.register(context.metrics().registry());
@@ -82,7 +82,7 @@ final class PushedSamples implements LateSamples {
                         settle::observe,
                         timing,
                         maxSettle,
-                        around.replication(),
+                        dependencies.replication(),
                         () -> rewinder().checkSoon());
         this.rewinder = new Rewinder(context, groups, statuses, arrivals, settle::get, this);
         this.isolation = new Isolation(context, cluster, arrivals, rewinder::markAll);

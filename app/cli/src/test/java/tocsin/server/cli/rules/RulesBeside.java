@@ -15,13 +15,13 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.replica.LoneReplication;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.Restoration;
-import tocsin.rules.RuleBench;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink.Sample;
+import tocsin.rules.internal.schedule.RuleBench;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.yaml.Problems;
@@ -120,8 +120,8 @@ final class RulesBeside {
 
     private String evaluate(List<RuleGroupSpec> groups, List<Input> inputs) {
         var loop = new VirtualLoop(Instant.EPOCH);
-        var around =
-                new RuleManager.Surroundings(
+        var dependencies =
+                new RuleDependencies(
                         loop,
                         Runnable::run,
                         new LoneReplication(),
@@ -133,7 +133,10 @@ final class RulesBeside {
                         new RuleMetrics(new PrometheusRegistry()));
         var bench =
                 new RuleBench(
-                        loop, around, RuleSettings.defaults("").with(Restoration.NONE), groups);
+                        loop,
+                        dependencies,
+                        RuleSettings.defaults("").with(Restoration.NONE),
+                        groups);
         int next = 0;
         for (int minute = 0; minute <= MINUTES; minute++) {
             long at = minute * 60_000L;

@@ -12,14 +12,15 @@ import tocsin.quota.Quotas;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.InheritedTimer;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.StorageAccess;
+import tocsin.rules.internal.schedule.RuleManager;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
@@ -64,7 +65,7 @@ public final class RulesPart {
         ClusterView cluster = with.mesh().cluster(loop);
         RuleManager rules =
                 RuleManager.open(
-                                new RuleManager.Surroundings(
+                                new RuleDependencies(
                                         loop,
                                         io,
                                         with.mesh().replication(),

@@ -5,14 +5,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.memory.MemoryBudget;
 import tocsin.quota.Quotas;
 import tocsin.replica.Replication;
 import tocsin.rules.InheritedTimer;
-import tocsin.rules.RuleEngine;
+import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
-import tocsin.rules.RuleManager;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleCoverage;
@@ -47,7 +47,7 @@ import java.util.function.Predicate;
 
 /// Runs all rule groups and keeps their state across reloads. Methods may be called from any
 /// thread; the work happens on the rules loop.
-final class ScheduledEngine implements RuleEngine.Scheduled {
+public final class RuleManager {
     private static final Logger LOG = LoggerFactory.getLogger(RuleManager.class);
 
     private final RuleContext context;
@@ -71,9 +71,10 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
     private EventLoop.Timer nextPoll = () -> {};
     private boolean refreshScheduled;
 
-    ScheduledEngine(RuleManager.Surroundings around, RuleContext context, SampleCoverage coverage) {
-        EventLoop loop = around.loop();
-        Replication replication = around.replication();
+    private RuleManager(
+            RuleDependencies dependencies, RuleContext context, SampleCoverage coverage) {
+        EventLoop loop = dependencies.loop();
+        Replication replication = dependencies.replication();
         var assignments =
                 new GroupAssignments(
                         replication.open(new GroupAssignmentSchema(), loop),
@@ -82,7 +83,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         this.members =
                 new RuleMembers(
                         replication.open(new MemberStatusSchema(), loop),
-                        around.ownership(),
+                        dependencies.ownership(),
                         coverage,
                         loop::now);
         this.shared =
@@ -91,10 +92,10 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                         members,
                         assignments,
                         new DependencyBarrier(loop),
-                        new PushedSamples(around, context, groups));
+                        new PushedSamples(dependencies, context, groups));
         this.balancer = new Balancer(context, members);
         this.drift = new ConfigDrift(context, members);
-        around.ownership().watch(() -> loop.surely(this::refreshSoon));
+        dependencies.ownership().watch(() -> loop.surely(this::refreshSoon));
         assignments.watch(this::refreshSoon);
         members.watch(this::refreshSoon);
         context.progress().watch(this::onProgress);
@@ -165,12 +166,38 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         return ownerships;
     }
 
-    @Override
-    public RuleSettings settings() {
+    private RuleSettings settings() {
         return context.settings();
     }
 
-    @Override
+    /// Opens a manager, without groups, over a storage that has all samples.
+    public static CompletableFuture<RuleManager> open(
+            RuleDependencies dependencies, RuleSettings settings) {
+        return open(dependencies, settings, () -> SampleCoverage.ALL);
+    }
+
+    /// Opens a manager that owns a group only while the embedded store has the samples it reads.
+    public static CompletableFuture<RuleManager> open(
+            RuleDependencies dependencies, RuleSettings settings, SampleCoverage coverage) {
+        return open(dependencies, settings, coverage, MemoryBudget.unlimited());
+    }
+
+    /// Opens a manager that fails the rules whose results exceed a memory budget.
+    public static CompletableFuture<RuleManager> open(
+            RuleDependencies dependencies,
+            RuleSettings settings,
+            SampleCoverage coverage,
+            MemoryBudget budget) {
+        return dependencies
+                .loop()
+                .ask(() ->
+                        new RuleManager(
+                                dependencies,
+                                RuleContext.open(dependencies, settings, budget),
+                                coverage));
+    }
+
+    /// Sets the hash of the routing configuration, which members compare with each other.
     public void routingLoaded(long hash) {
         context.loop()
                 .surely(() -> {
@@ -181,22 +208,36 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 });
     }
 
-    @Override
+    /// Limits the rules of each team from now on.
     public void limit(Quotas quotas) {
         context.loop().surely(() -> context.teamQueries().limit(quotas));
     }
 
-    @Override
+    /// The number of rules whose queries are running on this member, for each team that has any.
     public CompletableFuture<Map<String, Long>> runningByTeam() {
         return context.loop().ask(context.teamQueries()::running);
     }
 
-    @Override
+    /// The live members that advertise their configuration, by name.
     public CompletableFuture<List<RuleMemberView>> members() {
         return context.loop().ask(() -> drift.members(ownerships().values()));
     }
 
-    @Override
+    /// Replaces the groups. Unchanged groups keep running, changed ones keep the state of their
+    /// remaining rules, and the series of removed rules are marked stale. Expressions are compiled
+    /// before anything changes.
+    public CompletableFuture<Void> update(List<RuleGroupSpec> specs) {
+        return update(specs, settings());
+    }
+
+    /// Replaces the groups and the settings. Groups that a setting affects count as changed.
+    public CompletableFuture<Void> update(List<RuleGroupSpec> specs, RuleSettings settings) {
+        return update(specs, settings, _ -> false);
+    }
+
+    /// Like [#update(List, RuleSettings)], with some groups in shadow mode. Such a group is
+    /// evaluated and keeps its state as usual, but sends no alerts and writes nothing to a shared
+    /// storage. When it leaves shadow mode, its next evaluation sends the alerts that are firing.
     public CompletableFuture<Void> update(
             List<RuleGroupSpec> specs, RuleSettings settings, Predicate<RuleGroupSpec> shadow) {
         // Compiling is slow, so it is kept off the loop, and done only for groups that changed.
@@ -248,12 +289,14 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 () -> context.group(spec, compiled == null ? compile(spec) : compiled, shadow));
     }
 
-    @Override
+    /// Replaces the `for` timers that are to be continued from another rule engine. Each takes
+    /// effect when this member next evaluates its rule.
     public void inherit(List<InheritedTimer> timers) {
         context.loop().surely(() -> context.alerting().inherit(timers));
     }
 
-    @Override
+    /// Sets how long after its time a group on a remote storage is evaluated, so that the storage
+    /// has ingested that time's samples. The function must not block, and its results may change.
     public void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
         context.loop().surely(() -> shared.samples().awaitIngestion(delay));
     }
@@ -353,19 +396,19 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
         });
     }
 
-    @Override
+    /// The keys of the groups in each dependency cycle.
     public CompletableFuture<List<List<String>>> cycles() {
         return context.loop().ask(() -> graph.cycles());
     }
 
-    @Override
+    /// How the live groups use external storages, in the order in which they were loaded.
     public CompletableFuture<List<StorageAccess>> storageAccess() {
         return context.loop()
                 .ask(() ->
                         groups.values().stream().flatMap(GroupScheduler::storageAccess).toList());
     }
 
-    @Override
+    /// Stops all groups. Each is handed to a peer when its running evaluation has finished.
     public CompletableFuture<Void> stop() {
         return context.loop()
                 .ask(() -> {
@@ -374,10 +417,10 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 });
     }
 
-    @Override
+    /// Like [#stop], but completes only when all groups have been handed over.
     public CompletableFuture<Void> drain() {
         return CompletableFuture.completedFuture(this)
-                .thenComposeAsync(ScheduledEngine::stopGroups, context.loop());
+                .thenComposeAsync(RuleManager::stopGroups, context.loop());
     }
 
     private CompletableFuture<Void> stopGroups() {
@@ -399,7 +442,7 @@ final class ScheduledEngine implements RuleEngine.Scheduled {
                 .thenRun(members::withdraw);
     }
 
-    @Override
+    /// All groups with their rules and alerts, by file and name.
     public CompletableFuture<List<RuleGroupView>> groups() {
         return context.loop()
                 .ask(() ->
