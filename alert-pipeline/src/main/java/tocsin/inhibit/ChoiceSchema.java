@@ -35,7 +35,6 @@ public final class ChoiceSchema
         return this;
     }
 
-    /// Members of releases up to 0.7.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -22,7 +22,6 @@ final class Confirmation {
     private boolean durable;
     private boolean replicated;
     private boolean timedOut;
-    private boolean plainAck;
     private int pending;
 
     Confirmation(long deadlineNanos, boolean awaitsAllPeers) {
@@ -38,11 +37,6 @@ final class Confirmation {
     /// For `ReplicatedMap.write`: completes by the deadline.
     CompletableFuture<WriteResult> result() {
         return result;
-    }
-
-    /// Whether a peer answered in time, but without reporting conflicting entries.
-    boolean mayHideConflicts() {
-        return plainAck && !timedOut;
     }
 
     /// Registers a peer that must acknowledge this many keys. Call it before the disk answers.
@@ -84,8 +78,7 @@ final class Confirmation {
         }
 
         /// The peer answered for one key.
-        void acknowledged(boolean stored, boolean reportsConflicts) {
-            plainAck |= !reportsConflicts;
+        void acknowledged(boolean stored) {
             if (!stored) {
                 lost();
             } else if (left > 0 && --left == 0) {

@@ -22,7 +22,7 @@ sealed interface Frame {
     /// @param whole whether every entry could be decoded
     record Ack(String map, long number, boolean whole) implements Frame {}
 
-    /// Acknowledges a delta of a contended map. Sent only to peers with [Mesh#CONFLICT_REPLIES].
+    /// Acknowledges a delta of a contended map.
     ///
     /// @param winners the sender's entries that won the merge against entries of the delta
     record ConflictReply(Ack ack, List<byte[]> winners) implements Frame {

@@ -207,25 +207,19 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     public CompletionStage<WriteResult> write(K key, V value, Duration limit) {
         if (schema.isRefusedWithoutDisk()) {
             return writeAhead(List.of(Map.entry(key, value)))
-                    .thenCompose(first -> result(key, first, limit));
+                    .thenCompose(first -> result(first, limit));
         }
         store.write(key, value);
-        return result(key, replicate(List.of(key)), limit);
+        return result(replicate(List.of(key)), limit);
     }
 
-    private CompletionStage<WriteResult> result(K key, Confirmation first, Duration limit) {
+    private CompletionStage<WriteResult> result(Confirmation first, Duration limit) {
         long endNanos = loop.monotonicNanos() + limit.toNanos();
         first.waitLongerFor(peer ->
                 loop.monotonicNanos() - endNanos < 0
                         && with.health().lag(peer).compareTo(limit) < 0
                         && !with.health().isSilent(peer));
-        if (!schema.isContended()) {
-            return first.result();
-        }
-        // A 0.1.0 peer sends its competing entry separately. A second round trip lets it arrive.
-        return first.result()
-                .thenCompose(
-                        _ -> (first.mayHideConflicts() ? replicate(List.of(key)) : first).result());
+        return first.result();
     }
 
     /// Completes once the disk has answered, however long that takes: a write that was reported as
@@ -356,12 +350,12 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         switch (frame) {
             case Frame.Delta delta -> receive(from, delta);
             case Frame.Ack ack -> {
-                queues.acknowledged(from, ack, false, arrivedNanos);
+                queues.acknowledged(from, ack, arrivedNanos);
                 queues.pump(from, store::encoded);
             }
             case Frame.ConflictReply reply -> {
                 merge(from, reply.winners(), new ArrayList<>());
-                queues.acknowledged(from, reply.ack(), true, arrivedNanos);
+                queues.acknowledged(from, reply.ack(), arrivedNanos);
                 queues.pump(from, store::encoded);
             }
             case Frame.Root root -> {
@@ -400,7 +394,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
     }
 
-    /// A peer of a release up to 0.5.0 is awaited until the digests are equal.
+    /// A peer that is not connected, and so has no capabilities, is awaited until the digests are
+    /// equal.
     private void fetchAwaitedState() {
         var peers = new TreeSet<String>();
         if (!isInformed()) {
@@ -457,7 +452,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         if (!closed) {
             var ack = new Frame.Ack(schema.name(), number, whole);
             Frame reply =
-                    schema.isContended() && with.links().supports(peer, Mesh.CONFLICT_REPLIES)
+                    schema.isContended()
                             ? new Frame.ConflictReply(
                                     ack,
                                     conflicts.stream()

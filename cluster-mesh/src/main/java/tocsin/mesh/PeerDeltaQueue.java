@@ -239,7 +239,7 @@ final class PeerDeltaQueue<K> {
         firstSentAtNanos = nowNanos;
         sentAtNanos = nowNanos;
         if (entries.isEmpty()) {
-            acknowledged(number, true, true, nowNanos);
+            acknowledged(number, true, nowNanos);
         }
         return entries;
     }
@@ -261,14 +261,12 @@ final class PeerDeltaQueue<K> {
     }
 
     /// Handles an acknowledgement. Unless it is `whole`, the writes do not count as replicated.
-    void acknowledged(long acknowledged, boolean whole, boolean reportsConflicts, long nowNanos) {
+    void acknowledged(long acknowledged, boolean whole, long nowNanos) {
         if (acknowledged == number) {
             if (!whole && isRepairing) {
                 rejectedAtNanos = OptionalLong.of(nowNanos);
             }
-            inFlight.values()
-                    .forEach(all ->
-                            all.forEach(asked -> asked.acknowledged(whole, reportsConflicts)));
+            inFlight.values().forEach(all -> all.forEach(asked -> asked.acknowledged(whole)));
             inFlight = Map.of();
             delta = List.of();
             backoff = 1;

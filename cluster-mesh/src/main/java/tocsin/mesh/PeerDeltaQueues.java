@@ -161,11 +161,11 @@ final class PeerDeltaQueues<K> {
         }
     }
 
-    void acknowledged(String peer, Frame.Ack ack, boolean reportsConflicts, long arrivedNanos) {
+    void acknowledged(String peer, Frame.Ack ack, long arrivedNanos) {
         PeerDeltaQueue<K> queue = live.get(peer);
         if (queue != null) {
             health.replied(peer, queue.inFlightNanos(ack.number(), arrivedNanos));
-            queue.acknowledged(ack.number(), ack.whole(), reportsConflicts, loop.monotonicNanos());
+            queue.acknowledged(ack.number(), ack.whole(), loop.monotonicNanos());
         }
     }
 

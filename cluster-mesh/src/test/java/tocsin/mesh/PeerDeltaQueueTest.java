@@ -35,7 +35,7 @@ final class PeerDeltaQueueTest {
         queue.next(0, PeerDeltaQueueTest::bytes);
         queue.add("b", 0);
         assertThat(queue.next(0, PeerDeltaQueueTest::bytes)).isEmpty();
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         assertThat(texts(queue.next(0, PeerDeltaQueueTest::bytes))).containsExactly("b");
     }
 
@@ -55,10 +55,10 @@ final class PeerDeltaQueueTest {
     void anOldAcknowledgementChangesNothing() {
         queue.add("a", 0);
         queue.next(0, PeerDeltaQueueTest::bytes);
-        queue.acknowledged(queue.number() - 1, true, false, 0);
+        queue.acknowledged(queue.number() - 1, true, 0);
         assertThat(queue.isIdle()).isFalse();
         assertThat(queue.behindNanos(SECOND)).isEqualTo(SECOND);
-        queue.acknowledged(queue.number(), true, false, SECOND);
+        queue.acknowledged(queue.number(), true, SECOND);
         assertThat(queue.isIdle()).isTrue();
         assertThat(queue.behindNanos(SECOND)).isZero();
     }
@@ -77,7 +77,7 @@ final class PeerDeltaQueueTest {
         received.durable();
         queue.next(0, PeerDeltaQueueTest::bytes);
         assertThat(received.stage()).isNotDone();
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         assertThat(received.stage()).isCompleted();
     }
 
@@ -89,10 +89,10 @@ final class PeerDeltaQueueTest {
         queue.add("a", asked, 0);
         queue.next(0, PeerDeltaQueueTest::bytes);
         queue.add("b", asked, 0);
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         assertThat(all.stage()).isNotDone();
         queue.next(0, PeerDeltaQueueTest::bytes);
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         assertThat(all.stage()).isCompleted();
     }
 
@@ -103,10 +103,10 @@ final class PeerDeltaQueueTest {
         Confirmation.Asked elsewhere = all.asked("b", 2);
         all.durable();
         here.lost();
-        here.acknowledged(true, false);
-        elsewhere.acknowledged(true, false);
+        here.acknowledged(true);
+        elsewhere.acknowledged(true);
         assertThat(all.stage()).isNotDone();
-        elsewhere.acknowledged(true, false);
+        elsewhere.acknowledged(true);
         assertThat(all.stage()).isCompleted();
     }
 
@@ -143,7 +143,7 @@ final class PeerDeltaQueueTest {
         queue.next(0, PeerDeltaQueueTest::bytes);
         queue.add("written", 0);
         queue.add("k2000", 0);
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         assertThat(texts(queue.next(0, PeerDeltaQueueTest::bytes)))
                 .startsWith("written", "k2000", "k2001")
                 .doesNotHaveDuplicates();
@@ -155,7 +155,7 @@ final class PeerDeltaQueueTest {
             queue.add("k" + i, 0);
         }
         assertThat(queue.next(0, PeerDeltaQueueTest::bytes)).hasSizeLessThanOrEqualTo(2_000);
-        queue.acknowledged(queue.number(), true, false, 0);
+        queue.acknowledged(queue.number(), true, 0);
         List<byte[]> large = queue.next(0, _ -> new byte[200_000]);
         assertThat(large).hasSizeLessThanOrEqualTo(3);
     }

@@ -33,7 +33,6 @@ public final class OverrideSchema
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

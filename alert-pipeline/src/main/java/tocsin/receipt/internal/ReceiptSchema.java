@@ -39,7 +39,6 @@ public final class ReceiptSchema implements MapSchema<String, Receipt>, Codec<Re
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -27,13 +26,12 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /// The keys of the shared secrets, and the choice of one for each connection.
 ///
 /// The client offers the ids of its keys by ALPN, the server presents one that both have, and the
-/// client responds with the same key. A 0.1.0 client offers none, so the server presents its first
-/// key, and the next one whenever that is rejected.
+/// client responds with the same key. Without a common key, the server presents its first, and the
+/// client rejects it.
 final class SecretKeyring extends X509ExtendedKeyManager {
     private static final int ID_BYTES = 4;
 
     private final Map<String, Entry> entries = new LinkedHashMap<>();
-    private final AtomicInteger rejections = new AtomicInteger();
 
     private record Entry(PrivateKey key, X509Certificate certificate) {}
 
@@ -61,19 +59,10 @@ final class SecretKeyring extends X509ExtendedKeyManager {
                 .findFirst();
     }
 
-    /// The action to run if the client of a new connection rejects the key. Concurrent rejections
-    /// advance by only one key.
-    Runnable onRejection() {
-        int before = rejections.get();
-        return () -> rejections.compareAndSet(before, before + 1);
-    }
-
     @Override
     public String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
         String agreed = engine.getHandshakeApplicationProtocol();
-        return entries.containsKey(agreed)
-                ? agreed
-                : ids()[Math.floorMod(rejections.get(), entries.size())];
+        return entries.containsKey(agreed) ? agreed : ids()[0];
     }
 
     @Override

@@ -21,7 +21,6 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -167,16 +166,7 @@ public final class SharedSecret implements Trust {
 
     @Override
     public Optional<SslHandler> server(Channel channel) {
-        SslHandler handler = handler(context.createSSLEngine(), false);
-        Runnable onRejection = keyring.onRejection();
-        var _ =
-                handler.handshakeFuture()
-                        .addListener(handshake -> {
-                            if (handshake.cause() instanceof SSLHandshakeException) {
-                                onRejection.run();
-                            }
-                        });
-        return Optional.of(handler);
+        return Optional.of(handler(context.createSSLEngine(), false));
     }
 
     private SslHandler handler(SSLEngine engine, boolean client) {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslHandler;
@@ -222,41 +221,6 @@ final class WireTest {
         }
         assertThat(refusals).isEmpty();
         assertThat(failure(wire("e", "x", new Unproven()), b, "echo")).isNotNull();
-    }
-
-    @Test
-    void aReleasedPeerWithTheSecondSecretConnectsOnItsNextAttempt() throws Exception {
-        Trust both = SharedSecret.anyOf(List.of("the new shared secret", "the old shared secret"));
-        Trust released = new WithoutAlpn(new SharedSecret("the old shared secret"));
-        assertThat(ask(wire("a", "x", both), member("b", "x", released), "echo", "1"))
-                .isEqualTo("b heard 1");
-
-        String c = member("c", "x", both);
-        assertThat(failure(wire("d", "x", released), c, "echo")).isNotNull();
-        for (String side : List.of("client", "server")) {
-            assertThat(refusals.poll(10, TimeUnit.SECONDS)).as(side).isNotNull();
-        }
-        assertThat(ask(wire("e", "x", released), c, "echo", "2")).isEqualTo("c heard 2");
-    }
-
-    /// Offers no key ids, as release 0.1.0.
-    private record WithoutAlpn(SharedSecret secret) implements Trust {
-        @Override
-        public Optional<SslHandler> client(Channel channel, String host, int port) {
-            return secret.client(channel, host, port).map(WithoutAlpn::strip);
-        }
-
-        @Override
-        public Optional<SslHandler> server(Channel channel) {
-            return secret.server(channel).map(WithoutAlpn::strip);
-        }
-
-        private static SslHandler strip(SslHandler handler) {
-            var parameters = handler.engine().getSSLParameters();
-            parameters.setApplicationProtocols(new String[0]);
-            handler.engine().setSSLParameters(parameters);
-            return handler;
-        }
     }
 
     @Test

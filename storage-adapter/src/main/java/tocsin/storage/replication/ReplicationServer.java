@@ -159,9 +159,9 @@ final class ReplicationServer {
         throw new IOException("the block was compacted or deleted");
     }
 
-    /// Releases up to 0.5.0 do not verify a copy, so the block is verified here before its last
-    /// file. A damaged one stays on offer, which shows peers that they lack its range. They get
-    /// unreadable files, and then ask another member; an error would only be retried.
+    /// The block is verified before its last file. A damaged one stays on offer, which shows peers
+    /// that they lack its range. They get unreadable files, and then ask another member; an error
+    /// would only be retried.
     private FilePart part(String ulid, Path file, long offset) throws IOException {
         if (offset == 0 && file.endsWith(BlockInfo.MUTABLE_FILES.getLast())) {
             verify(ulid);

@@ -27,7 +27,6 @@ final class DeliveryInvariants {
     private static final Duration FIRST_RETRY = Duration.ofSeconds(2);
 
     private final RandomRouting routing;
-    private final Set<String> legacy;
     private final List<Request> requests = new ArrayList<>();
     private final Map<String, Request> byIdempotencyKey = new HashMap<>();
     private final Map<Invariant, String> violations = new EnumMap<>(Invariant.class);
@@ -92,8 +91,7 @@ final class DeliveryInvariants {
         }
     }
 
-    DeliveryInvariants(RandomRouting routing, Set<String> legacy) {
-        this.legacy = legacy;
+    DeliveryInvariants(RandomRouting routing) {
         this.routing = routing;
     }
 
@@ -143,12 +141,8 @@ final class DeliveryInvariants {
             return;
         }
         if (!earlier.isEmpty() && earlier.getLast().end().isAfter(request.start())) {
-            if (legacy.contains(request.member()) != legacy.contains(earlier.getLast().member())) {
-                // Leases are exclusive only among members that reply with conflicting entries.
-                clusterFault(request.end());
-            } else {
-                violated(Invariant.ONE_SENDER, earlier.getLast(), request);
-            }
+
+            violated(Invariant.ONE_SENDER, earlier.getLast(), request);
         }
         long inFlight =
                 requests.stream()

@@ -63,8 +63,7 @@ final class DeliveryScenario {
         SILENCE,
         RELOAD,
         SLOW_NETWORK,
-        SLOW_RECEIVER,
-        LEGACY_MEMBER
+        SLOW_RECEIVER
     }
 
     private record Outage(Instant until, Delivery response) {}
@@ -81,14 +80,12 @@ final class DeliveryScenario {
             }
         }
         this.routing = new RandomRouting(random.split());
-        Set<String> legacy = enabled.contains(Fault.LEGACY_MEMBER) ? Set.of("a") : Set.of();
-        this.invariants = new DeliveryInvariants(routing, legacy);
+        this.invariants = new DeliveryInvariants(routing);
         this.cluster =
                 new PipelineCluster(
                         random.nextLong(),
                         pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
                         (member, _) -> config(member),
-                        legacy,
                         ClusterTiming.DEFAULT.peerTimeout());
         if (enabled.contains(Fault.SLOW_NETWORK)) {
             cluster.network.slowest(Duration.ofMillis(200));
@@ -127,8 +124,7 @@ final class DeliveryScenario {
         drain();
         invariants.checkDelivered();
         if (routing.hasDefaultPolicies()
-                && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE, Fault.LEGACY_MEMBER)
-                        .containsAll(enabled)) {
+                && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE).containsAll(enabled)) {
             invariants.checkRetries();
         }
         // Empty disks stand for an expired notification log.
@@ -211,7 +207,7 @@ final class DeliveryScenario {
             case SILENCE ->
                     Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
             case RELOAD -> reload();
-            case SLOW_NETWORK, SLOW_RECEIVER, LEGACY_MEMBER -> {}
+            case SLOW_NETWORK, SLOW_RECEIVER -> {}
         }
     }
 

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 
@@ -38,16 +37,14 @@ final class PipelineCluster implements AutoCloseable {
     }
 
     PipelineCluster(long seed, int members, Duration peerTimeout) {
-        this(seed, members, PipelineCluster::config, Set.of(), peerTimeout);
+        this(seed, members, PipelineCluster::config, peerTimeout);
     }
 
     /// @param config gives the configuration of a member that starts or reloads
-    /// @param legacy the members without protocol capabilities
     PipelineCluster(
             long seed,
             int size,
             BiFunction<String, SimReceiver, PipelineConfig> config,
-            Set<String> legacy,
             Duration peerTimeout) {
         random = new SplittableRandom(seed);
         members = new SimCluster(random.split(), size);
@@ -55,7 +52,6 @@ final class PipelineCluster implements AutoCloseable {
         network = members.network;
         receiver = members.receiver;
         members.setup.notifiers = (member, _) -> config.apply(member, receiver);
-        members.setup.legacy = legacy;
         members.setup.peerTimeout = peerTimeout;
         members.setup.replication = Optional.empty();
         members.startAll();

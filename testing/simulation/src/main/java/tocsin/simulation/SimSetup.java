@@ -90,8 +90,8 @@ final class SimSetup {
     /// that, it always sees a majority.
     boolean knowsClusterSize = true;
 
-    /// The members that have no protocol capabilities, like release 0.1.0.
-    Set<String> legacy = Set.of();
+    /// The members that lack the capabilities added since 0.7.0.
+    Set<String> previousRelease = Set.of();
 
     /// How far the members' clocks are ahead when they start.
     Map<String, Duration> skews = Map.of();

@@ -167,14 +167,14 @@ final class OneSourceTest {
 
     @Test
     void upgradeWithAPair() {
-        cluster.setup.legacy = Set.of("a");
+        cluster.setup.previousRelease = Set.of("a");
         addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
         begin("{}");
         assertThat(last.get("Sum").labels().has("cluster")).isFalse();
         assertThat(last.get("Target").labels().has("prometheus_replica")).isTrue();
         cluster.stop("a");
         pass(1);
-        cluster.setup.legacy = Set.of();
+        cluster.setup.previousRelease = Set.of();
         cluster.start("a");
         pass(2);
         addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");

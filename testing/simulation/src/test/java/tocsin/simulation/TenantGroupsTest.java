@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -43,7 +42,6 @@ final class TenantGroupsTest {
 
     @BeforeEach
     void configure() {
-        cluster.setup.legacy = new HashSet<>();
         cluster.setup.configuration =
                 SimSetup.configuration(ROUTES, "scopes: {label: tenant}", "groups: []");
         var pager =
@@ -100,8 +98,7 @@ final class TenantGroupsTest {
         return pages;
     }
 
-    private void startOlderMembers() {
-        cluster.setup.legacy.addAll(cluster.names());
+    private void startWithoutTenants() {
         cluster.startAll();
         fire("shop/1", "bank/1");
         assertThat(pagesOfNextMinute()).containsExactly("{}:{} +bank/1 +shop/1");
@@ -110,7 +107,6 @@ final class TenantGroupsTest {
 
     private void upgrade(String member) {
         cluster.crash(member);
-        cluster.setup.legacy.remove(member);
         cluster.start(member);
     }
 
@@ -132,7 +128,7 @@ final class TenantGroupsTest {
 
     @Test
     void aRollingUpgradeRepeatsNoPage() {
-        startOlderMembers();
+        startWithoutTenants();
         upgrade("a");
         assertThat(pagesOfNextMinute()).isEmpty();
         fire("shop/2");
@@ -153,10 +149,9 @@ final class TenantGroupsTest {
 
     @Test
     void anUpgradeOfAllAtOnceRepeatsNoPageEvenWithALostDisk() {
-        startOlderMembers();
+        startWithoutTenants();
         cluster.names().forEach(cluster::crash);
         cluster.loseDisk("a");
-        cluster.setup.legacy.clear();
         cluster.startAll();
         assertThat(pagesOfNextMinute()).isEmpty();
         cluster.live().values().forEach(SimMember::reload);

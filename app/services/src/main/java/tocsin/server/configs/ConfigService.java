@@ -35,7 +35,10 @@ public final class ConfigService {
 
     private final ConfigStore store;
     private final TeamConfigs teams;
-    private final Cluster cluster;
+
+    /// Whether this member has received the state of its peers.
+    private final BooleanSupplier isSettled;
+
     private final ReentrantLock writing = new ReentrantLock(true);
 
     private volatile RefusalListener refusals = (_, _, _, _) -> {};
@@ -47,16 +50,6 @@ public final class ConfigService {
         /// @param file the `file` that the group would have had
         void refused(String file, Optional<Scope> scope, String text, String reason);
     }
-
-    /// What decides whether this member can serve requests.
-    ///
-    /// @param isSettled whether it has received the state of its peers
-    /// @param olderPeers the live members that could not apply stored configuration
-    /// @param withoutGroupKeys those that would reject `paused` and `source_tenants`
-    public record Cluster(
-            BooleanSupplier isSettled,
-            Supplier<List<String>> olderPeers,
-            Supplier<List<String>> withoutGroupKeys) {}
 
     /// Who writes, and on what condition.
     ///
@@ -79,10 +72,10 @@ public final class ConfigService {
         }
     }
 
-    public ConfigService(ConfigStore store, TeamConfigs teams, Cluster cluster) {
+    public ConfigService(ConfigStore store, TeamConfigs teams, BooleanSupplier isSettled) {
         this.store = store;
         this.teams = teams;
-        this.cluster = cluster;
+        this.isSettled = isSettled;
     }
 
     /// The label whose values name tenants.
@@ -211,11 +204,6 @@ public final class ConfigService {
         CompiledDocument compiled = compile(key, content);
         for (RuleGroupSpec group : compiled.groups()) {
             checkSources(group, edit.mayRead());
-            if (group.extensions().paused() || group.sourceTenants().isPresent()) {
-                requireUpgraded(
-                        "paused and source_tenants cannot be used",
-                        cluster.withoutGroupKeys().get());
-            }
         }
         return write(
                 Optional.of(content),
@@ -322,7 +310,7 @@ public final class ConfigService {
     /// @param targets checks the write while no other can start, and returns what it changes
     private Change write(Optional<Content> content, Edit edit, Supplier<List<DocumentKey>> targets)
             throws InterruptedException {
-        requireWritable();
+        requireSettled();
         String author =
                 edit.author()
                         .codePoints()
@@ -352,21 +340,9 @@ public final class ConfigService {
 
     /// A member that lacks its peers' state would tell a client that its groups are gone.
     private void requireSettled() {
-        if (!cluster.isSettled().getAsBoolean()) {
+        if (!isSettled.getAsBoolean()) {
             throw ConfigException.unavailable(
                     "this member is still joining the cluster; try again later");
-        }
-    }
-
-    private void requireWritable() {
-        requireSettled();
-        requireUpgraded("configuration cannot be changed", cluster.olderPeers().get());
-    }
-
-    private static void requireUpgraded(String problem, List<String> older) {
-        if (!older.isEmpty()) {
-            throw ConfigException.unavailable(
-                    problem + " until these members are upgraded: " + String.join(", ", older));
         }
     }
 }

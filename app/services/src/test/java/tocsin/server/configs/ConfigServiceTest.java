@@ -25,7 +25,6 @@ import tocsin.yaml.Problems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,8 +49,6 @@ class ConfigServiceTest {
                     server(Scopes.DEFAULT),
                     RuleTemplates.checking(_ -> {}),
                     InstantSource.system());
-    private final List<String> older = new ArrayList<>();
-    private final List<String> withoutKeys = new ArrayList<>();
     private boolean settled = true;
     private final ConfigService configs =
             loop.ask(
@@ -63,11 +60,7 @@ class ConfigServiceTest {
                                                 "a",
                                                 new ConfigStore.Capacity(10_000, 15_000));
                                 StoredDocuments.connect(store, teams);
-                                return new ConfigService(
-                                        store,
-                                        teams,
-                                        new ConfigService.Cluster(
-                                                () -> settled, () -> older, () -> withoutKeys));
+                                return new ConfigService(store, teams, () -> settled);
                             })
                     .join();
 
@@ -104,17 +97,10 @@ class ConfigServiceTest {
     }
 
     @Test
-    void writesWaitUntilOlderMembersAreGoneAndReadsUntilThePeersStateIsHere() throws Exception {
-        String version = configs.put(KEY, group("kept"), ANY).id();
-        older.add("old-1");
-        assertThatThrownBy(() -> configs.put(KEY, group(""), ANY))
-                .hasMessageContaining("upgraded: old-1");
-        assertThatThrownBy(() -> configs.delete(KEY, ANY)).hasMessageContaining("old-1");
-        assertThatThrownBy(() -> configs.deleteNamespace(SHOP, "n", ""))
-                .hasMessageContaining("old-1");
-        assertThatThrownBy(() -> configs.rollBack(KEY, version, ANY)).hasMessageContaining("old-1");
-        assertThat(configs.history(KEY).content()).contains(group("kept"));
+    void readsAndWritesWaitUntilThePeersStateIsHere() throws Exception {
         settled = false;
+        assertThatThrownBy(() -> configs.put(KEY, group(""), ANY))
+                .hasMessageContaining("still joining");
         assertThatThrownBy(() -> configs.groups(SHOP)).hasMessageContaining("still joining");
     }
 
@@ -188,17 +174,5 @@ class ConfigServiceTest {
                                 .groups())
                 .map(group -> group.file() + " " + group.scope().orElseThrow())
                 .containsExactly("api://shop/n team=\"shop\"", "api://shop2/n team=\"shop2\"");
-    }
-
-    @Test
-    void keysThatAnOlderMemberRejectsWaitForItsUpgrade() throws Exception {
-        withoutKeys.add("old-1");
-        var edit = new Edit("ann", Optional.empty(), _ -> true);
-        for (String key : List.of("paused: true", "source_tenants: [bank]")) {
-            assertThatThrownBy(() -> configs.put(KEY, Content.of("{name: g, " + key + "}"), edit))
-                    .hasMessageContaining("upgraded: old-1");
-        }
-        configs.put(KEY, group("1"), edit);
-        assertThat(configs.history(KEY).versions()).hasSize(1);
     }
 }

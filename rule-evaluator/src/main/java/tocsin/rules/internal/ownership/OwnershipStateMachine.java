@@ -179,14 +179,14 @@ public final class OwnershipStateMachine {
         return degraded || members.covers(key);
     }
 
-    /// The live and eligible owner, if there is one. A member of release 0.1.0 advertises nothing,
-    /// and keeps the groups that it considers its own.
+    /// The live and eligible owner, if there is one. A member that is starting has advertised
+    /// nothing yet, and keeps the groups that were placed on it.
     public Optional<String> owner() {
         return assignment()
                 .map(GroupAssignment::owner)
                 .filter(candidates.names()::contains)
                 .or(() ->
-                        Optional.of(assignments.legacyOwner(key, members.order(key)))
+                        Optional.of(assignments.placedOwner(key, members.order(key)))
                                 .filter(member -> members.status(member).isEmpty()));
     }
 

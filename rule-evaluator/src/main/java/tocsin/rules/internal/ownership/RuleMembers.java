@@ -66,7 +66,7 @@ public final class RuleMembers {
         statuses.watch((_, _, _) -> listener.run());
     }
 
-    /// Empty for a member of release 0.1.0.
+    /// Empty for a member that has not advertised itself.
     Optional<MemberStatus> status(String member) {
         return statuses.get(member);
     }

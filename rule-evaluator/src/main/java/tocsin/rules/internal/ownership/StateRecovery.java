@@ -68,7 +68,7 @@ public final class StateRecovery {
     boolean isInSync() {
         String key = stateKey();
         List<Checkpoint> checkpoints = progress.checkpoints(key);
-        if (checkpoints.isEmpty() || wasEvaluatedByLegacyMember(key)) {
+        if (checkpoints.isEmpty() || wasEvaluatedByAbsentMember(key)) {
             return true;
         }
         Checkpoint newest = checkpoints.getFirst();
@@ -77,7 +77,7 @@ public final class StateRecovery {
                         || newest.stateDigest() == context.stored().digest(key, group.rules()));
     }
 
-    private boolean wasEvaluatedByLegacyMember(String key) {
+    private boolean wasEvaluatedByAbsentMember(String key) {
         return lastEvaluator(key).filter(member -> members.status(member).isEmpty()).isPresent();
     }
 

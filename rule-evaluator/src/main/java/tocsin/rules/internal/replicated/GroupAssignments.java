@@ -30,8 +30,8 @@ public final class GroupAssignments {
         return assignments.get(group);
     }
 
-    /// The owner according to release 0.1.0, given the live members in the group's order.
-    public String legacyOwner(String group, List<String> order) {
+    /// The last owner if it is live, or else the first of the live members in the group's order.
+    public String placedOwner(String group, List<String> order) {
         return places.get(group)
                 .map(GroupPlace::member)
                 .filter(order::contains)

@@ -8,8 +8,8 @@ import tocsin.replica.MapSchema;
 import java.time.Duration;
 import java.time.Instant;
 
-/// The replicated map `rule-places`: the owner of each group, for members of release 0.1.0. The
-/// last write wins.
+/// The replicated map `rule-places`: the owner of each group, for members that have no status yet.
+/// The last write wins.
 public final class GroupPlaceSchema implements MapSchema<String, GroupPlace> {
     private static final Duration RETENTION = Duration.ofDays(5);
     private static final int VERSION = 1;

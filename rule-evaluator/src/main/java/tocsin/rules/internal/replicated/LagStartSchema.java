@@ -28,7 +28,6 @@ public final class LagStartSchema implements MapSchema<String, LagStart>, Codec<
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

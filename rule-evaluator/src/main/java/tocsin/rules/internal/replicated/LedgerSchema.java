@@ -50,7 +50,6 @@ public final class LedgerSchema
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -30,7 +30,6 @@ public final class MemberStatusSchema
         return this;
     }
 
-    /// Members of release 0.1.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -29,7 +29,6 @@ public final class RulesVersionSchema
         return this;
     }
 
-    /// Members of releases up to 0.2.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -45,7 +45,6 @@ public final class OccurrenceSchema
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -43,7 +43,6 @@ public final class RecheckSchema implements MapSchema<AlertKey, Recheck>, Codec<
         return this;
     }
 
-    /// Members of releases up to 0.3.0 do not have this map.
     @Override
     public boolean isAwaited() {
         return false;

@@ -54,7 +54,6 @@ public final class BacklogSchema implements MapSchema<BacklogEntry.Key, BacklogE
         return order > 0 ? a : b;
     }
 
-    /// Older members lack this map.
     @Override
     public boolean isAwaited() {
         return false;

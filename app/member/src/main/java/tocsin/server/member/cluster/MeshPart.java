@@ -75,11 +75,7 @@ public final class MeshPart {
     private final MapLogs logs;
     private final Mesh mesh;
     private final ClockProblems clocks;
-    private final PeersLacking withoutScopes;
     private final PeersLacking withoutTenantGroups;
-    private final PeersLacking withoutGroupKeys;
-    private final PeersLacking withoutLabelVariables;
-    private final PeersLacking withoutRepairRounds;
     private final PeersLacking withoutSourceDefaults;
     private volatile boolean settled;
     private volatile Duration waitedForPeers = Duration.ZERO;
@@ -103,11 +99,7 @@ public final class MeshPart {
                                 environment.clock()));
         clocks = new ClockProblems(environment.clock());
         mesh.whenInformed(clocks::logChanges);
-        withoutScopes = lacking(SCOPES);
         withoutTenantGroups = lacking(TENANT_GROUPS);
-        withoutGroupKeys = lacking(GROUP_KEYS);
-        withoutLabelVariables = lacking(LABEL_VARIABLES);
-        withoutRepairRounds = lacking(Mesh.REPAIR_ROUNDS);
         withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
         settled = !expectsPeers();
     }
@@ -235,7 +227,7 @@ public final class MeshPart {
     }
 
     /// Whether the peers' stored rules and routes have arrived. Without them, this member would
-    /// misroute alerts. The mesh does not wait for that map, because older members lack it.
+    /// misroute alerts. The mesh does not wait for that map.
     private boolean hasStoredConfiguration() {
         List<MeshView.Peer> peers =
                 mesh.view().maps().stream()
@@ -266,26 +258,6 @@ public final class MeshPart {
     /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
     public Optional<PeerChannel> channel(String capability, Lane lane) {
         return connection.channel(capability, lane);
-    }
-
-    /// The live peers whose release does not know scopes.
-    public List<String> peersWithoutScopes() {
-        return withoutScopes.among(peerNames());
-    }
-
-    /// The live peers whose release rejects a rule group with `paused` or `source_tenants`.
-    public List<String> peersWithoutGroupKeys() {
-        return withoutGroupKeys.among(peerNames());
-    }
-
-    /// The live peers whose release does not announce the variables in its labels.
-    public List<String> peersWithoutLabelVariables() {
-        return withoutLabelVariables.among(peerNames());
-    }
-
-    /// Whether a live peer runs a release before 0.6.0, the first with rounds of repair.
-    public boolean hasPeerBefore060() {
-        return !withoutRepairRounds.among(peerNames()).isEmpty();
     }
 
     /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.

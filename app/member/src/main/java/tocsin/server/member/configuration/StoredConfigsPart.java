@@ -47,9 +47,7 @@ public final class StoredConfigsPart {
                     gauge.call((double) store.usage().earlier(), "earlier");
                 })
                 .register(environment.registry());
-        var cluster =
-                new ConfigService.Cluster(
-                        mesh::isSettled, mesh::peersWithoutScopes, mesh::peersWithoutGroupKeys);
-        return new ConfigService(store, teams, cluster);
+
+        return new ConfigService(store, teams, mesh::isSettled);
     }
 }

@@ -69,12 +69,6 @@ public final class VariableComparison {
         /// Whether as many peers are live as are configured.
         boolean isComplete();
 
-        /// The live peers whose release announces no variables.
-        List<String> peersWithoutComparison();
-
-        /// Whether a live peer's release leaves all variables in `external_labels` as text.
-        boolean hasPeerWithoutExpansion();
-
         /// Receives whether this member lacks a variable for which a live peer has a value.
         void lacksVariable(boolean lacks);
     }
@@ -134,11 +128,8 @@ public final class VariableComparison {
         if (added.stream().allMatch(reference -> decision(reference).isCompared())) {
             return false;
         }
-        List<String> silent = cluster.peersWithoutComparison();
         return !cluster.isComplete()
-                || cluster.peers().stream()
-                        .anyMatch(peer ->
-                                announcements.get(peer).isEmpty() && !silent.contains(peer));
+                || cluster.peers().stream().anyMatch(peer -> announcements.get(peer).isEmpty());
     }
 
     /// Ends that wait. From now on, the members that are live can find a variable equal.
@@ -176,9 +167,6 @@ public final class VariableComparison {
         }
         boolean isNew = announced(cluster.self(), reference).isEmpty();
         if (trustsNames && isNew && LabelVariables.usuallyDiffers(reference)) {
-            return Decision.ASSUMED_TO_DIFFER;
-        }
-        if (reference.startsWith("$") && cluster.hasPeerWithoutExpansion()) {
             return Decision.ASSUMED_TO_DIFFER;
         }
         return known;

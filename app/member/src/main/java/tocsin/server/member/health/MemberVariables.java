@@ -65,16 +65,6 @@ public final class MemberVariables {
         }
 
         @Override
-        public List<String> peersWithoutComparison() {
-            return mesh.peersWithoutLabelVariables();
-        }
-
-        @Override
-        public boolean hasPeerWithoutExpansion() {
-            return mesh.hasPeerBefore060();
-        }
-
-        @Override
         public void lacksVariable(boolean lacks) {
             health.setLacksVariable(lacks);
         }

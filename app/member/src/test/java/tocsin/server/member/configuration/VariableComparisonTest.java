@@ -31,9 +31,6 @@ class VariableComparisonTest {
     private final Map<String, TestMember> running = new HashMap<>();
     private final Set<String> withData = new HashSet<>();
 
-    /// By live member, its release, unless it is this one.
-    private final Map<String, String> released = new HashMap<>();
-
     /// Each label that any member has used since it stopped waiting.
     private final Set<String> labels = new HashSet<>();
 
@@ -120,7 +117,6 @@ class VariableComparisonTest {
         @Override
         public List<String> peers() {
             var peers = new ArrayList<>(running.keySet());
-            peers.addAll(released.keySet());
             peers.remove(name);
             return peers;
         }
@@ -131,23 +127,12 @@ class VariableComparisonTest {
         }
 
         @Override
-        public List<String> peersWithoutComparison() {
-            return List.copyOf(released.keySet());
-        }
-
-        @Override
-        public boolean hasPeerWithoutExpansion() {
-            return released.containsValue("0.5.0");
-        }
-
-        @Override
         public void lacksVariable(boolean lacks) {
             this.lacks = lacks;
         }
     }
 
     private TestMember start(String name, String value) {
-        released.remove(name);
         running.put(name, new TestMember(name, value));
         loop.advance(Duration.ofSeconds(1));
         for (TestMember member : running.values()) {
@@ -167,19 +152,6 @@ class VariableComparisonTest {
 
     private void restart(String name, String value) {
         stop(name);
-        start(name, value);
-    }
-
-    private void runRelease(String release, String... names) {
-        for (String name : names) {
-            released.put(name, release);
-            withData.add(name);
-        }
-    }
-
-    private void upgrade(String name, String value) {
-        released.remove(name);
-        loop.advance(A_WHILE);
         start(name, value);
     }
 
@@ -290,8 +262,8 @@ class VariableComparisonTest {
     void anUpgradedSingleMemberKeepsItsHostName() {
         reference = "${HOSTNAME}";
         configuredPeers = 0;
-        runRelease("0.6.0", "a");
-        upgrade("a", "host");
+        withData.add("a");
+        start("a", "host");
         restart("a", "host");
 
         assertThat(labels).containsExactly("host");
@@ -319,46 +291,6 @@ class VariableComparisonTest {
         loop.advance(A_WHILE);
 
         assertThat(current()).containsOnly(TEXT);
-    }
-
-    @Test
-    void anUpgradeFromTheReleaseThatKeepsTheTextKeepsItForAValueThatDiffers() {
-        runRelease("0.5.0", "a", "b");
-        upgrade("a", "1");
-        upgrade("b", "2");
-
-        assertThat(labels).containsExactly(TEXT);
-    }
-
-    @Test
-    void thatUpgradeExpandsAnEqualValueOnlyAtItsEnd() {
-        configuredPeers = 2;
-        runRelease("0.5.0", "a", "b", "c");
-        upgrade("a", "eu");
-        upgrade("b", "eu");
-        assertThat(labels).containsExactly(TEXT);
-        upgrade("c", "eu");
-
-        assertThat(current()).containsOnly("eu");
-    }
-
-    @Test
-    void anUpgradeFromTheReleaseThatExpandsKeepsAnEqualValue() {
-        runRelease("0.6.0", "a", "b");
-        assertThat(start("a", "eu").evaluates).isTrue();
-        upgrade("b", "eu");
-
-        assertThat(labels).containsExactly("eu");
-    }
-
-    @Test
-    void theVariablesOfRuleFilesAreExpandedBesideBothReleases() {
-        reference = "%{SITE}";
-        runRelease("0.5.0", "a", "b");
-        upgrade("a", "eu");
-        upgrade("b", "eu");
-
-        assertThat(labels).containsExactly("eu");
     }
 
     @Test
