@@ -92,21 +92,9 @@ An unusable one gets a warning and its default, and changes no other value. The 
   {{- $warnings = append $warnings (printf "the value %q must be a list of strings. Until it is, the load balancer admits nobody." $ranges) }}
 {{- end }}
 
-{{- if and (hasKey $values "corsOrigin") (regexMatch "^v?0\\.[1-5]\\." (toString .Values.image.tag)) }}
-  {{- $_ := set $ignored "corsOrigin" "it needs an image of 0.6.0 or later" }}
-  {{- $_ := unset $values "corsOrigin" }}
-{{- end }}
-
-{{- if and $values.prometheusUrls (regexMatch "^v?0\\.[1-6]\\." (toString .Values.image.tag)) }}
-  {{- $_ := set $ignored "prometheusUrls" "it needs an image of 0.7.0 or later" }}
-  {{- $_ := unset $values "prometheusUrls" }}
-{{- end }}
-
 {{- /* The CronJob stays, because a failed Job is noticed and a missing one is not. */}}
 {{- if ($values.backup).enabled }}
-  {{- if include "tocsin.imageBefore050" . }}
-    {{- $warnings = append $warnings "backups will fail: the CronJob needs an image of 0.5.0 or later." }}
-  {{- else if and (pick (.Values.webConfig | default dict) "basic_auth_users" "bearer_tokens" "oidc") (not $values.backup.httpConfigSecret) }}
+  {{- if and (pick (.Values.webConfig | default dict) "basic_auth_users" "bearer_tokens" "oidc") (not $values.backup.httpConfigSecret) }}
     {{- $warnings = append $warnings "backups will fail: webConfig requires authentication, so backup.httpConfigSecret must name a Secret with an admin's credentials." }}
   {{- end }}
 {{- end }}

@@ -53,18 +53,14 @@
 {{- if ((.Values.existingSecrets).tocsin).name }}
 - --rules=/etc/tocsin-rules/*
 {{- end }}
-{{- if and (include "tocsin.syncs" .) (include "tocsin.syncsRuleFiles" .) }}
-- --rules=/data/kubernetes-rules/*.yml
-{{- else if include "tocsin.syncsRules" . }}
+{{- if include "tocsin.syncsRules" . }}
 - --kubernetes.directory=/data/kubernetes-rules
 {{- end }}
 {{- if include "tocsin.syncsRoutes" . }}
 - --kubernetes.directory=/run/kubernetes-routes
 {{- end }}
 - --config.auto-reload-interval={{ .Values.reloadInterval }}
-{{- if not (include "tocsin.imageBefore050" .) }}
 - --{{ if eq (toString $accepted.keepLastValidConfig) "false" }}no-{{ end }}config.keep-last-valid
-{{- end }}
 - --storage.path=/data
 {{- range include "tocsin.retentionArgs" . | fromJsonArray }}
 - {{ . }}

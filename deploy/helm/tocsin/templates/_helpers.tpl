@@ -43,11 +43,6 @@ securityContext:
   {{- include "tocsin.containerSecurityContext" . | nindent 2 }}
 {{- end }}
 
-{{/* Not empty for an image that lacks the flags of 0.5.0, as after a rollback. */}}
-{{- define "tocsin.imageBefore050" -}}
-{{- if regexMatch "^v?0\\.[1-4]\\." (toString .Values.image.tag) }}true{{ end }}
-{{- end }}
-
 {{- define "tocsin.externalUrl" -}}
 {{- $url := .Values.externalUrl }}
 {{- if and (not $url) (.Values.ingress).enabled }}

@@ -31,8 +31,7 @@ The rest is for the write-ahead log, compactions, replicated state and remote wr
 {{- if not (or $replaced (kindIs "invalid" $own) (eq (toString $own) "")) }}{{ $samples = include "tocsin.bytes" $own }}{{ end }}
 {{- $args := list (printf "--storage.samples.retention-size=%v" $samples) }}
 {{- $history := max (div $volume 10) 0x100000 }}
-{{- $hasFlag := ne (toString .Values.image.tag) "0.1.0" }}
-{{- if and $hasFlag (lt $history 0x40000000) }}
+{{- if lt $history 0x40000000 }}
   {{- $args = append $args (printf "--storage.history.retention-size=%v" $history) }}
 {{- end }}
 {{- toJson $args }}

@@ -13,23 +13,6 @@
 {{- include "tocsin.syncsRules" . }}{{ include "tocsin.syncsRoutes" . }}
 {{- end }}
 
-{{/* Not empty for an image from before `kubernetes sync`, as after a rollback. */}}
-{{- define "tocsin.syncsRuleFiles" -}}
-{{- if has (toString .Values.image.tag) (list "0.1.0" "0.2.0") }}true{{ end }}
-{{- end }}
-
-{{- define "tocsin.ruleFileArgs" -}}
-{{- if or (include "tocsin.syncsRoutes" .) .Values.enforcedNamespaceLabel .Values.ruleSelector .Values.ruleNamespaceSelector }}
-  {{- fail "AlertmanagerConfig objects, enforcedNamespaceLabel and the Operator's selectors need an image newer than 0.2.0" }}
-{{- end }}
-{{- $args := list (print "--interval=" (.Values.prometheusRules.interval | default "30s")) }}
-{{- with .Values.prometheusRules.selector }}{{ $args = append $args (print "--selector=" .) }}{{ end }}
-{{- range include "tocsin.ruleNamespaces" . | fromJsonArray }}{{ $args = append $args (print "--namespace=" .) }}{{ end }}
-{{- /* That sidecar validates rules itself, with the server's PromQL features. */}}
-{{- with regexFindAll "promql-[a-z-]+" (join " " .Values.extraArgs) -1 }}{{ $args = append $args (print "--enable-feature=" (join "," .)) }}{{ end }}
-{{- append $args "/data/kubernetes-rules" | toJson }}
-{{- end }}
-
 {{/* A LabelSelector in the syntax of kubectl. */}}
 {{- define "tocsin.labelSelector" -}}
 {{- $terms := list }}
@@ -104,15 +87,14 @@
 {{- end }}
 
 {{- define "tocsin.ruleSyncContainer" -}}
-{{- $files := not (empty (include "tocsin.syncsRuleFiles" .)) -}}
 - name: rule-sync
   {{- include "tocsin.container" . | nindent 2 }}
   args:
     - kubernetes
-    - {{ ternary "sync-rules" "sync" $files }}
+    - sync
     - --kubernetes.url=https://kubernetes.default.svc
     - --http.config.file=/etc/kubernetes-api/http.yml
-    {{- include (ternary "tocsin.ruleFileArgs" "tocsin.syncArgs" $files) . | fromJsonArray | toYaml | nindent 4 }}
+    {{- include "tocsin.syncArgs" . | fromJsonArray | toYaml | nindent 4 }}
   env:
     - {name: TOCSIN_JAVA_OPTS, value: "-XX:TieredStopAtLevel=1"}
     - {name: TOCSIN_RESTART, value: "true"}

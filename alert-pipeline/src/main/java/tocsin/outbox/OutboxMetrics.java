@@ -26,7 +26,7 @@ public final class OutboxMetrics {
     OutboxMetrics(PrometheusRegistry registry) {
         letters =
                 Gauge.builder()
-                        .name("tocsin_outbox_letters")
+                        .name("tocsin_outbox_entries")
                         .help("Undelivered notifications in the cluster, by state.")
                         .labelNames("receiver", "integration", "state")
                         .register(registry);

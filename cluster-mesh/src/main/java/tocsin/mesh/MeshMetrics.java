@@ -41,7 +41,7 @@ final class MeshMetrics {
         repairs = counter("repairs", "Comparisons with a peer that found a difference.", MAP);
         skewed =
                 counter(
-                        "stamps_ahead",
+                        "future_timestamps",
                         "Entries with a timestamp far ahead of this member's clock.",
                         MAP);
         dropped =

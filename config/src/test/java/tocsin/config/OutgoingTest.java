@@ -35,7 +35,7 @@ final class OutgoingTest {
         var terms =
                 read("""
                 outbox:
-                  standard:
+                  defaults:
                     deadline: 4h
                     fallback: {receiver: sms, after: 5m}
                   receivers:
@@ -69,7 +69,7 @@ final class OutgoingTest {
                 read(
                         """
                         outbox:
-                          standard: {deadline: 8d, concurrency: 0}
+                          defaults: {deadline: 8d, concurrency: 0}
                           receivers:
                             chat:
                               rate: {per_second: -1}
@@ -82,8 +82,8 @@ final class OutgoingTest {
         outgoing.names().accept(Set.of("chat"));
         assertThat(problems.report().lines())
                 .containsExactly(
-                        "tocsin.yml:2: outbox.standard.concurrency: expected 1 to 10000, found 0",
-                        "tocsin.yml:2: outbox.standard.deadline: must be greater than zero and at"
+                        "tocsin.yml:2: outbox.defaults.concurrency: expected 1 to 10000, found 0",
+                        "tocsin.yml:2: outbox.defaults.deadline: must be greater than zero and at"
                                 + " most 7d",
                         "tocsin.yml:5: outbox.receivers.chat.rate: expected a rate above 0 and a"
                                 + " burst of 1 or more, found -1.0 and 1",
@@ -183,16 +183,13 @@ final class OutgoingTest {
 
     @Test
     void anUndefinedReceiverInTheDefaultsIsReported() {
-        read("outbox: {standard: {fallback: {receiver: old}}}").names().accept(Set.of("chat"));
-        assertThat(problems.report()).isEmpty();
-        assertThat(problems.warnings().toString()).contains("undefined receiver \"old\"");
         read("outbox: {defaults: {fallback: {receiver: sms}}}").names().accept(Set.of("chat"));
         assertThat(problems.report()).contains("outbox.defaults: undefined receiver \"sms\"");
     }
 
     @Test
-    void theDefaultsMayHaveOnlyOneOfTheirNames() {
-        read("outbox: {standard: {}, defaults: {}}");
-        assertThat(problems.report()).contains("deprecated name of defaults");
+    void theOldNameOfTheDefaultsIsRejected() {
+        read("outbox: {standard: {}}");
+        assertThat(problems.report()).contains("has been renamed to defaults");
     }
 }

@@ -3,8 +3,6 @@ package tocsin.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.config.internal.Settings;
 import tocsin.yaml.Problems;
@@ -23,13 +21,12 @@ class RuleSettingsReaderTest {
                 problems);
     }
 
-    @ParameterizedTest
-    @CsvSource({"catch_up_iterations, partial_response", "catch_up_slots, partial_answers"})
-    void readsCurrentAndDeprecatedKeys(String catchUp, String partial) {
+    @Test
+    void readsTheKeysForLateAndPartialData() {
         Settings read =
                 read(
-                        catchUp + ": 7, late_data_tolerance: 0s, max_settle: 3s",
-                        partial + ": accept");
+                        "catch_up_iterations: 7, late_data_tolerance: 0s, max_settle: 3s",
+                        "partial_response: accept");
         assertThat(problems.report()).isEmpty();
         assertThat(read.evaluation().operation().mostCaughtUp()).isEqualTo(7);
         assertThat(read.evaluation().operation().lateDataTolerance()).contains(Duration.ZERO);
@@ -41,13 +38,11 @@ class RuleSettingsReaderTest {
     }
 
     @Test
-    void rejectsAKeyTogetherWithItsDeprecatedName() {
-        read(
-                "catch_up_slots: 1, catch_up_iterations: 2",
-                "partial_answers: fail, partial_response: accept");
+    void anOldKeyGetsAnErrorThatNamesTheNewOne() {
+        read("catch_up_slots: 1", "partial_answers: fail");
         assertThat(problems.report())
                 .contains(
-                        "deprecated name of catch_up_iterations",
-                        "deprecated name of partial_response");
+                        "has been renamed to catch_up_iterations",
+                        "has been renamed to partial_response");
     }
 }

@@ -27,7 +27,7 @@ class StoragesReaderTest {
                 query:
                   urls: [https://a:10902/base, https://b]
                   timeout: 5s
-                  partial_answers: accept
+                  partial_response: accept
                   http_config:
                     basic_auth: {username: u, password: hunter2}
                 write:
@@ -85,7 +85,7 @@ class StoragesReaderTest {
                 """
                 storages:
                   - name: a
-                    query: {urls: [ftp://x], partial_answers: maybe}
+                    query: {urls: [ftp://x], partial_response: maybe}
                     read: {urls: []}
                   - name: a
                     folder: x

@@ -50,12 +50,9 @@ final class OutboxReader {
     }
 
     private Read read() {
-        String key = outbox.has("standard") ? "standard" : "defaults";
-        if (outbox.has("defaults") && outbox.has("standard")) {
-            outbox.problem(key, "is the deprecated name of defaults; set only one of them");
-        }
+        outbox.renamed("standard", "defaults");
         Terms defaults =
-                outbox.fields(key)
+                outbox.fields("defaults")
                         .map(fields -> terms(fields, Terms.DEFAULT, onCall::defaultSteps))
                         .orElse(Terms.DEFAULT);
         Map<String, Terms> byReceiver = new LinkedHashMap<>();
@@ -78,18 +75,9 @@ final class OutboxReader {
                 new OutboxTerms(defaults, byReceiver),
                 names -> {
                     receivers.ifPresent(all -> check(all, byReceiver, names));
-                    undefined(defaults, names).forEach(problem -> reportInDefaults(key, problem));
+                    undefined(defaults, names)
+                            .forEach(problem -> outbox.problem("defaults", problem));
                 });
-    }
-
-    /// Release 0.1.0 started with an undefined receiver in `standard` unless `receivers` was set
-    /// too.
-    private void reportInDefaults(String key, String problem) {
-        if (key.equals("standard") && outbox.node("receivers").isEmpty()) {
-            outbox.problems().tolerate(outbox.node(key).orElseThrow(), problem);
-        } else {
-            outbox.problem(key, problem);
-        }
     }
 
     private static void check(Fields receivers, Map<String, Terms> byReceiver, Set<String> names) {

@@ -43,7 +43,7 @@ public final class OwnFilePrinter {
                     client_id cloud enable_http2 fallback folder follow_redirects google_iam heartbeats
                     http_config http_sd_configs ignore_labels index insecure_skip_verify integration interval
                     language location matchers max_pending max_samples_per_send max_version min_version
-                    multi_tenant mustache name no_proxy oauth2 on_call own_pipeline partial_answers
+                    multi_tenant mustache name no_proxy oauth2 on_call own_pipeline
                     partial_response path_prefix proxy_from_environment query read receiver refresh
                     refresh_interval region sample_limit schedules scheme scopes server_name servers
                     shadow_rules sigv4 storages timeout tls_config tolerance type user_agent write

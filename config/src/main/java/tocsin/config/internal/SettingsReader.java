@@ -134,15 +134,8 @@ final class SettingsReader {
     }
 
     private static int catchUpIterations(Fields fields) {
-        if (fields.has("catch_up_slots") && fields.has("catch_up_iterations")) {
-            fields.problem(
-                    "catch_up_slots",
-                    "is the deprecated name of catch_up_iterations; set only one of them");
-        }
-        return number(
-                fields,
-                "catch_up_iterations",
-                number(fields, "catch_up_slots", Operation.DEFAULT.mostCaughtUp()));
+        fields.renamed("catch_up_slots", "catch_up_iterations");
+        return number(fields, "catch_up_iterations", Operation.DEFAULT.mostCaughtUp());
     }
 
     private static Downtime downtime(String word) {

@@ -177,10 +177,8 @@ final class StoragesReader {
     }
 
     private static boolean acceptsPartial(Fields fields) {
-        String key = fields.has("partial_answers") ? "partial_answers" : "partial_response";
-        if (fields.text("partial_response").isPresent() && fields.has("partial_answers")) {
-            fields.problem(key, "is the deprecated name of partial_response; set only one of them");
-        }
+        String key = "partial_response";
+        fields.renamed("partial_answers", key);
         String partial = fields.text(key, "fail");
         if (!partial.equals("fail") && !partial.equals("accept")) {
             fields.problem(key, "expected fail or accept, found \"" + partial + "\"");

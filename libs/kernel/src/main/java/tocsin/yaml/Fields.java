@@ -259,4 +259,11 @@ public final class Fields {
                 path,
                 "unknown field \"" + shown + "\" in " + what + hint);
     }
+
+    /// Reports a key that has been replaced by another.
+    public void renamed(String old, String current) {
+        if (node(old).isPresent()) {
+            problem(old, "has been renamed to " + current);
+        }
+    }
 }

@@ -154,7 +154,7 @@ public final class HeadImage {
             } catch (IOException e) {
                 LOG.atWarn()
                         .addKeyValue("file", file)
-                        .addKeyValue("why", e)
+                        .addKeyValue("err", e)
                         .log("Loading the head snapshot failed; the whole WAL will be replayed");
                 ends = Optional.empty();
                 files = Set.of();

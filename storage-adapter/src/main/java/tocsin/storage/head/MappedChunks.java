@@ -127,7 +127,7 @@ public final class MappedChunks implements SealedChunks {
                 refused = true;
                 LOG.atWarn()
                         .addKeyValue("folder", folder)
-                        .addKeyValue("why", cause)
+                        .addKeyValue("err", cause)
                         .log("Writing head chunks failed; they will stay in memory");
             }
         } finally {
@@ -295,7 +295,7 @@ public final class MappedChunks implements SealedChunks {
         try {
             file.close(delete);
         } catch (IOException e) {
-            LOG.atWarn().addKeyValue("why", e).log("Closing a chunk file failed");
+            LOG.atWarn().addKeyValue("err", e).log("Closing a chunk file failed");
         }
     }
 

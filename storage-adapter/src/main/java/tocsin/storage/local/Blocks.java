@@ -448,7 +448,8 @@ final class Blocks {
             (old ? timeDeletions : sizeDeletions).inc();
             LOG.atInfo()
                     .addKeyValue("block", block.meta().ulid())
-                    .addKeyValue("why", old ? "retention time exceeded" : "retention size exceeded")
+                    .addKeyValue(
+                            "reason", old ? "retention time exceeded" : "retention size exceeded")
                     .log("Block deleted");
         }
         List<Block> before = current.get();

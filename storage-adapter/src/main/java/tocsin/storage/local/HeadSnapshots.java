@@ -106,7 +106,7 @@ final class HeadSnapshots {
             failed = true;
             LOG.atWarn()
                     .addKeyValue("folder", folder)
-                    .addKeyValue("why", cause)
+                    .addKeyValue("err", cause)
                     .log(
                             "Writing the head snapshot failed; the next start will replay more of"
                                     + " the WAL");

@@ -122,7 +122,7 @@ public final class Housekeeping implements AutoCloseable {
             if (failure.isEmpty()) {
                 LOG.info("TSDB maintenance has recovered");
             } else {
-                LOG.atError().addKeyValue("why", failure).log("TSDB maintenance failed");
+                LOG.atError().addKeyValue("err", failure).log("TSDB maintenance failed");
             }
         }
         if (!closed) {

@@ -84,7 +84,7 @@ public final class WalReplay {
             if (torn.isPresent() && readOnly) {
                 LOG.atWarn()
                         .addKeyValue("file", file)
-                        .addKeyValue("why", torn.get().why())
+                        .addKeyValue("err", torn.get().why())
                         .log("Skipped the corrupt end of a WAL segment");
             } else if (torn.isPresent()) {
                 setAside(file, torn.get());
@@ -161,7 +161,7 @@ public final class WalReplay {
         }
         LOG.atWarn()
                 .addKeyValue("file", file)
-                .addKeyValue("why", torn.why())
+                .addKeyValue("err", torn.why())
                 .addKeyValue("bytes", size - torn.wholeBytes())
                 .addKeyValue("aside", aside)
                 .log(

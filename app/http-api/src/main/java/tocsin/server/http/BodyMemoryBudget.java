@@ -51,7 +51,7 @@ final class BodyMemoryBudget {
         alertBytes =
                 gauge(
                         metrics,
-                        "tocsin_http_shortcut_body_bytes",
+                        "tocsin_http_alert_body_bytes",
                         "Body bytes of alert posts in progress.");
         incomplete =
                 gauge(

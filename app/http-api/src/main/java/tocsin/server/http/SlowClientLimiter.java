@@ -37,7 +37,7 @@ public final class SlowClientLimiter extends Handler.Wrapper {
         super(inner);
         this.limit = limit;
         GaugeWithCallback.builder()
-                .name("tocsin_http_awaited_clients")
+                .name("tocsin_http_slow_clients")
                 .help(
                         "Requests blocked on their client. Over the limit (one per MiB of heap, at"
                                 + " most 512) the longest blocked is aborted.")

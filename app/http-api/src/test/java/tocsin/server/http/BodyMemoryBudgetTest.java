@@ -31,10 +31,10 @@ class BodyMemoryBudgetTest {
                     .isInstanceOf(RejectedExecutionException.class);
             read(alerts, 1);
             assertThat(gauge("tocsin_http_body_bytes")).isGreaterThanOrEqualTo(2 * PIECE);
-            assertThat(gauge("tocsin_http_shortcut_body_bytes")).isEqualTo(PIECE);
+            assertThat(gauge("tocsin_http_alert_body_bytes")).isEqualTo(PIECE);
         }
         assertThat(gauge("tocsin_http_body_bytes")).isZero();
-        assertThat(gauge("tocsin_http_shortcut_body_bytes")).isZero();
+        assertThat(gauge("tocsin_http_alert_body_bytes")).isZero();
         assertThat(gauge("tocsin_http_unread_post_bytes")).isZero();
     }
 

@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
-import java.util.Optional;
 import java.util.SequencedMap;
 
 /// The fields of a log line in order: time, level, source, message, then the event's own.
@@ -31,8 +30,6 @@ final class LogLine {
                 parts.put(pair.key, bounded(String.valueOf(pair.value)));
             }
         }
-        // The released key `why` is deprecated in favour of `err`.
-        Optional.ofNullable(parts.get("why")).ifPresent(cause -> parts.putIfAbsent("err", cause));
         IThrowableProxy thrown = event.getThrowableProxy();
         if (thrown != null) {
             parts.putIfAbsent("err", bounded(thrown.getClassName() + ": " + thrown.getMessage()));

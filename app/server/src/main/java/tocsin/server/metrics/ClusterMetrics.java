@@ -86,7 +86,7 @@ public final class ClusterMetrics {
                 "Failure suspicions that this member raised.",
                 links::accusations);
         counter(
-                "tocsin_mesh_denials",
+                "tocsin_mesh_refutations",
                 "Failure suspicions refuted by this member.",
                 links::denials);
     }

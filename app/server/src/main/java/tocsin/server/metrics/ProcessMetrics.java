@@ -34,7 +34,6 @@ public final class ProcessMetrics {
     /// @param alertmanager the version reported to Alertmanager's clients
     public ProcessMetrics(PrometheusRegistry registry, String version, String alertmanager) {
         registerJvm(registry);
-        registry.register(new RenamedMetrics(registry));
         degradations = new DegradationMetrics(registry);
         build(registry, "alertmanager_build", alertmanager);
         build(registry, "tocsin_build", version);

@@ -26,6 +26,7 @@ public final class SavedSnapshot {
     private static final Logger LOG = LoggerFactory.getLogger(SavedSnapshot.class);
 
     private final Path file;
+    private final Optional<Path> settings;
     private final boolean enabled;
 
     /// A step of the start that reads configuration files. If it fails, it can be run again.
@@ -36,6 +37,7 @@ public final class SavedSnapshot {
 
     private SavedSnapshot(Options options, String name, boolean isUsed) {
         this.file = options.storage().path().resolve("last-valid-config").resolve(name);
+        this.settings = options.tocsinConfig();
         this.enabled = isUsed && options.lastValid() != Options.LastValid.OFF;
     }
 
@@ -57,6 +59,11 @@ public final class SavedSnapshot {
             return start.from(new FileSnapshot());
         } catch (StartException failure) {
             FileSnapshot saved = read().orElseThrow(() -> failure);
+            settings.ifPresent(path ->
+                    saved.contents()
+                            .computeIfPresent(
+                                    path.toAbsolutePath().toString(),
+                                    (_, content) -> RenamedKeys.migrated(content)));
             LOG.atError()
                     .addKeyValue("err", failure.getMessage())
                     .log("Starting failed; trying the last valid configuration");

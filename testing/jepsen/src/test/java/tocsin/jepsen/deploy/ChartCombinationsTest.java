@@ -67,8 +67,6 @@ class ChartCombinationsTest {
                     corsOrigin: [a] | regular expression
                     prometheusUrls: ['prometheus:9090'] | list of addresses
                     prometheusUrls: 'http://prometheus:9090' | is read as
-                    prometheusUrls: ['http://p'], image: {tag: 0.6.0} | needs an image of 0.7.0
-                    corsOrigin: '', image: {tag: 0.5.0} | needs an image of 0.6.0
                     extraArgs: [--ha-tracker.replica-label=a, --ha-tracker.replica-label=b] | only one value
                     extraArgs: ['--web.listen-address=:8080'] | port 9093
                     extraArgs: ['--cluster.listen-address=127.0.0.1:9094'] | port 9094
@@ -268,9 +266,7 @@ class ChartCombinationsTest {
             assertThat(member(renderStrictly("corsOrigin: '" + origins + "'")).getArgs())
                     .contains("--web.cors.origin=" + origins);
         }
-        for (String values : List.of("", "corsOrigin: a, image: {tag: 0.5.0}")) {
-            assertThat(manifest(CHART, values)).doesNotContain("--web.cors.origin");
-        }
+        assertThat(manifest(CHART, "")).doesNotContain("--web.cors.origin");
     }
 
     @Test

@@ -134,14 +134,8 @@ class ChartOperationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "{}, true",
-        "keepLastValidConfig: null, true",
-        "keepLastValidConfig: false, false",
-        "image: {tag: 0.4.0-own}, false"
-    })
-    void membersKeepTheirConfigurationIfTheImageCan(String values, boolean keeps)
-            throws IOException {
+    @CsvSource({"{}, true", "keepLastValidConfig: null, true", "keepLastValidConfig: false, false"})
+    void membersKeepTheirConfigurationByDefault(String values, boolean keeps) throws IOException {
         assertThat(member(render(values)).getArgs().contains("--config.keep-last-valid"))
                 .isEqualTo(keeps);
         assertThat(member(render(values)).getArgs().contains("--no-config.keep-last-valid"))
@@ -231,10 +225,7 @@ class ChartOperationsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "webConfig: {basic_auth_users: {a: b}}, httpConfigSecret",
-        "image: {tag: 0.4.0}, needs an image"
-    })
+    @CsvSource({"webConfig: {basic_auth_users: {a: b}}, httpConfigSecret"})
     void aBackupThatCannotWorkKeepsItsCronJobAndGetsAWarning(String values, String message)
             throws IOException {
         assertThat(text(CHART, "tocsin", file(values + "\nbackup: {enabled: true}")))

@@ -533,17 +533,6 @@ class ChartTest {
     }
 
     @Test
-    void anOlderImageKeepsItsSidecar() throws IOException {
-        String image = "image: {tag: 0.2.0}\n";
-        List<Object> objects = render(image + "prometheusRules: {enabled: true, selector: a=b}");
-        assertThat(sidecarArguments(objects))
-                .contains("sync-rules", "--selector=a=b", "/data/kubernetes-rules");
-        assertThat(member(objects).getArgs()).contains("--rules=/data/kubernetes-rules/*.yml");
-        assertThatThrownBy(() -> render(image + "alertmanagerConfigSelector: {}"))
-                .hasMessageContaining("newer than 0.2.0");
-    }
-
-    @Test
     void commonPodSettingsReachThePod() throws IOException {
         List<Object> objects =
                 render(

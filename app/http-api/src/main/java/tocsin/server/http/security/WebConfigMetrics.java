@@ -30,7 +30,7 @@ final class WebConfigMetrics {
                         .register(registry);
         rejected =
                 Counter.builder()
-                        .name("tocsin_web_requests_turned_away_total")
+                        .name("tocsin_web_requests_rejected_total")
                         .help("Requests rejected by authentication or the rate limit.")
                         .labelNames("reason")
                         .register(registry);
