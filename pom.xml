@@ -513,7 +513,6 @@
               <!-- JavadocTest checks the comments. -->
               <doclint>none</doclint>
               <quiet>true</quiet>
-              <sourceFileExcludes><exclude>**/internal/**</exclude></sourceFileExcludes>
               <additionalOptions><option>--no-fonts</option></additionalOptions>
             </configuration>
           </plugin>

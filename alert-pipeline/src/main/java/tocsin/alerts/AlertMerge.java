@@ -1,7 +1,7 @@
 package tocsin.alerts;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.replica.Replication;
 
 import java.time.Duration;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;

@@ -1,7 +1,7 @@
 package tocsin.alerts;
 
 import tocsin.alert.Alert;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.AlarmLabels;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 

@@ -3,7 +3,7 @@ package tocsin.dispatch;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package tocsin.dispatch;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.Recorder;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 

@@ -1,7 +1,7 @@
 package tocsin.dispatch;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.notify.AlertProgress;

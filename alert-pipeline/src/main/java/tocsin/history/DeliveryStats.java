@@ -1,6 +1,6 @@
 package tocsin.history;
 
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 
 import java.time.Instant;
 import java.util.Comparator;

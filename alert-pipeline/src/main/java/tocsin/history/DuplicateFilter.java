@@ -1,6 +1,6 @@
 package tocsin.history;
 
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.replica.Replication;
 

@@ -1,12 +1,12 @@
 package tocsin.history;
 
-import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.DetailCodec;
+import tocsin.history.detail.Detail;
+import tocsin.history.detail.DetailCodec;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.NewerVersionException;

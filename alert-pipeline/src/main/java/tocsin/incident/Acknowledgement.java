@@ -1,12 +1,12 @@
 package tocsin.incident;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.history.Event;
 import tocsin.history.EventData;
-import tocsin.history.internal.detail.Detail;
-import tocsin.incident.internal.Continuity;
-import tocsin.incident.internal.Continuity.Evidence;
+import tocsin.history.detail.Detail;
+import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 
 import java.time.Instant;

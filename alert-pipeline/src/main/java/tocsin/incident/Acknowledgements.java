@@ -3,7 +3,7 @@ package tocsin.incident;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.history.Recorder;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;

@@ -1,10 +1,10 @@
 package tocsin.incident;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.GroupFlush;
+import tocsin.oncall.GroupFlush;
 import tocsin.replica.ReplicatedMap;
 
 import java.time.Duration;

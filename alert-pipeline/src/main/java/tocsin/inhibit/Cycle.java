@@ -1,7 +1,7 @@
 package tocsin.inhibit;
 
 import tocsin.alert.Alert;
-import tocsin.alert.internal.Severity;
+import tocsin.alert.Severity;
 import tocsin.labels.Labels;
 
 import java.util.Comparator;

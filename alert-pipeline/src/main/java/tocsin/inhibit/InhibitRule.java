@@ -2,8 +2,8 @@ package tocsin.inhibit;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.problem.internal.AlarmLabels;
-import tocsin.problem.internal.AlarmMutes;
+import tocsin.problem.AlarmLabels;
+import tocsin.problem.AlarmMutes;
 
 import java.util.List;
 import java.util.Optional;

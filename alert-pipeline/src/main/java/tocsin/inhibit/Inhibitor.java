@@ -7,8 +7,8 @@ import tocsin.alerts.Tracked;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
-import tocsin.labels.internal.MatcherIndex;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.labels.MatcherIndex;
+import tocsin.problem.AlarmLabels;
 
 import java.time.Duration;
 import java.time.Instant;

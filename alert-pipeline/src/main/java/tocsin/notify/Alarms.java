@@ -3,7 +3,7 @@ package tocsin.notify;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
-import tocsin.receipt.internal.Receipt;
+import tocsin.receipt.Receipt;
 
 import java.time.Duration;
 import java.time.Instant;

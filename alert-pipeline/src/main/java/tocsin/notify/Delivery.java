@@ -1,7 +1,7 @@
 package tocsin.notify;
 
-import tocsin.history.internal.detail.KeptAlerts;
-import tocsin.receipt.internal.Ticket;
+import tocsin.history.detail.KeptAlerts;
+import tocsin.receipt.Ticket;
 
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.incident.Escalations;
-import tocsin.incident.internal.Continuity;
-import tocsin.incident.internal.Continuity.Evidence;
+import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.Basis;

@@ -1,13 +1,13 @@
 package tocsin.notify;
 
+import tocsin.outbox.DestinationQueue;
 import tocsin.outbox.Health;
 import tocsin.outbox.Pause;
 import tocsin.outbox.Pauses;
+import tocsin.outbox.Permit;
 import tocsin.outbox.Place;
+import tocsin.outbox.QueueLimits;
 import tocsin.outbox.Terms;
-import tocsin.outbox.internal.DestinationQueue;
-import tocsin.outbox.internal.Permit;
-import tocsin.outbox.internal.QueueLimits;
 
 import java.time.Duration;
 import java.time.Instant;

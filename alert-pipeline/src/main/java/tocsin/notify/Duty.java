@@ -3,7 +3,7 @@ package tocsin.notify;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.RendezvousHash;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.notify.DutySchema.Shift;
 import tocsin.replica.ReplicatedMap;

@@ -4,8 +4,8 @@ import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
-import tocsin.oncall.internal.GroupFlush;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.GroupFlush;
+import tocsin.oncall.Reach;
 import tocsin.routing.Route;
 
 import java.time.Duration;

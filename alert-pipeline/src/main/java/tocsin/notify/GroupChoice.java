@@ -4,7 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.nflog.InheritedLog;
 import tocsin.nflog.LogKey;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.AlarmLabels;
 import tocsin.routing.Route;
 
 import java.util.List;

@@ -1,8 +1,8 @@
 package tocsin.notify;
 
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.nflog.LogKey;
-import tocsin.oncall.internal.Deliveries;
+import tocsin.oncall.Deliveries;
 import tocsin.outbox.Letter;
 
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package tocsin.notify;
 
 import tocsin.alert.Alert;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.history.Event;
 import tocsin.history.Recorder;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.incident.IncidentKey;
-import tocsin.incident.internal.Continuity.Evidence;
-import tocsin.incident.internal.NewIncident;
+import tocsin.incident.continuity.Continuity.Evidence;
+import tocsin.incident.continuity.NewIncident;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;

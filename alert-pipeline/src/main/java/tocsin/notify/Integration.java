@@ -2,7 +2,7 @@ package tocsin.notify;
 
 import tocsin.nflog.LogKey;
 import tocsin.notify.plan.MuteAction;
-import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.FollowUp;
 
 import java.util.Optional;
 

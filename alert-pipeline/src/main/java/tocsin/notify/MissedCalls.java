@@ -5,9 +5,9 @@ import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
-import tocsin.receipt.internal.FollowUp;
-import tocsin.receipt.internal.Receipt;
-import tocsin.receipt.internal.Receipts;
+import tocsin.receipt.FollowUp;
+import tocsin.receipt.Receipt;
+import tocsin.receipt.Receipts;
 import tocsin.routing.Route;
 
 import java.time.Duration;

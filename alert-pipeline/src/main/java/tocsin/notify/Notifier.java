@@ -1,6 +1,6 @@
 package tocsin.notify;
 
-import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.FollowUp;
 
 import java.util.Optional;
 

@@ -4,21 +4,20 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
-import tocsin.duration.internal.Instants;
-import tocsin.incident.internal.Continuity;
+import tocsin.duration.Instants;
+import tocsin.incident.continuity.Continuity;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
-import tocsin.notify.internal.SendContext;
 import tocsin.notify.plan.Eligibility;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
 import tocsin.outbox.Letter;
-import tocsin.receipt.internal.Urgency;
+import tocsin.receipt.Urgency;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -7,11 +7,11 @@ import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.outbox.Place;
-import tocsin.receipt.internal.FollowUp;
-import tocsin.receipt.internal.Receipt;
-import tocsin.receipt.internal.Receipts;
-import tocsin.receipt.internal.Replies;
-import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.FollowUp;
+import tocsin.receipt.Receipt;
+import tocsin.receipt.Receipts;
+import tocsin.receipt.Replies;
+import tocsin.receipt.Ticket;
 
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package tocsin.notify;
 
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.RendezvousHash;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;

@@ -1,8 +1,7 @@
 package tocsin.notify;
 
 import tocsin.alert.Alert;
-import tocsin.notify.internal.SendContext;
-import tocsin.receipt.internal.Urgency;
+import tocsin.receipt.Urgency;
 
 import java.util.List;
 import java.util.Map;

@@ -4,11 +4,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
-import tocsin.notify.internal.SendContext;
 import tocsin.outbox.OutboxMetrics;
+import tocsin.outbox.Permit;
 import tocsin.outbox.Place;
-import tocsin.outbox.internal.Permit;
-import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.Ticket;
 
 import java.time.Duration;
 import java.time.Instant;

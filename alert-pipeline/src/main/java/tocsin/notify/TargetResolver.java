@@ -3,10 +3,10 @@ package tocsin.notify;
 import tocsin.alert.Alert;
 import tocsin.incident.IncidentKey;
 import tocsin.nflog.LogKey;
-import tocsin.oncall.internal.Page;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Page;
+import tocsin.oncall.Reach;
 import tocsin.outbox.Terms;
-import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.FollowUp;
 import tocsin.routing.Route;
 
 import java.time.Instant;

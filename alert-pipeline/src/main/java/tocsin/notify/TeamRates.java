@@ -4,7 +4,7 @@ import tocsin.alert.Alert;
 import tocsin.loop.EventLoop;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
-import tocsin.ratelimit.internal.TokenBucket;
+import tocsin.quota.TokenBucket;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -3,7 +3,7 @@ package tocsin.pipeline;
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.cluster.ClusterTiming;
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.loop.EventLoop;
 import tocsin.loop.Heartbeat;
 import tocsin.notify.Duty;

@@ -5,7 +5,7 @@ import tocsin.dispatch.Mutes;
 import tocsin.inhibit.CycleChoices.Prospect;
 import tocsin.labels.Labels;
 import tocsin.notify.Notifications;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.routing.Route;
 import tocsin.silence.Silences;
 

@@ -6,7 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.Recorder;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.loop.EventLoop;
 import tocsin.silence.Silence;
 

@@ -8,10 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.oncall.internal.DeadEnd;
-import tocsin.oncall.internal.Reach;
-import tocsin.pipeline.internal.ConfiguredReach;
-import tocsin.problem.internal.ProblemSettings;
+import tocsin.oncall.DeadEnd;
+import tocsin.oncall.Reach;
+import tocsin.problem.ProblemSettings;
 import tocsin.routing.Route;
 
 import java.util.HashSet;

@@ -7,7 +7,7 @@ import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
-import tocsin.incident.internal.Outages;
+import tocsin.incident.continuity.Outages;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;

@@ -4,7 +4,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Notifications;

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.alert.Alert;
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 import tocsin.silence.Silence;
 
 import java.time.Instant;

@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
-import tocsin.duration.internal.Instants;
-import tocsin.incident.internal.Continuity;
-import tocsin.incident.internal.Continuity.Evidence;
-import tocsin.incident.internal.NewIncident;
-import tocsin.incident.internal.Outages;
-import tocsin.incident.internal.Outages.Outage;
+import tocsin.duration.Instants;
+import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
+import tocsin.incident.continuity.NewIncident;
+import tocsin.incident.continuity.Outages;
+import tocsin.incident.continuity.Outages.Outage;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.notify.Notifications;

@@ -3,10 +3,10 @@ package tocsin.routing;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.labels.MatcherIndex;
 import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
-import tocsin.labels.internal.MatcherIndex;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.AlarmLabels;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package tocsin.silence;
 
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.SerialWrites;
+import tocsin.loop.SerialWrites;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.silence.RecurringEntry.Status;

@@ -7,7 +7,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherText;
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package tocsin.silence;
 
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.internal.MatcherIndex;
+import tocsin.labels.MatcherIndex;
 import tocsin.loop.EventLoop;
-import tocsin.problem.internal.AlarmMutes;
+import tocsin.problem.AlarmMutes;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.replica.ReplicatedMap;

@@ -10,7 +10,7 @@ import tocsin.alert.Alert;
 import tocsin.alerts.Tracked;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 

@@ -7,7 +7,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 

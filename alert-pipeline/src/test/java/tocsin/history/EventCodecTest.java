@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.history.Event.Kind;
-import tocsin.history.internal.detail.Detail;
-import tocsin.history.internal.detail.KeptAlerts;
-import tocsin.incident.internal.Continuity;
+import tocsin.history.detail.Detail;
+import tocsin.history.detail.KeptAlerts;
+import tocsin.incident.continuity.Continuity;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;

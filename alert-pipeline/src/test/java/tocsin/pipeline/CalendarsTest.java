@@ -6,16 +6,16 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.oncall.internal.CalendarEvent;
-import tocsin.oncall.internal.CalendarSchema;
-import tocsin.oncall.internal.Calendars;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallMetrics;
-import tocsin.oncall.internal.Person;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ScheduleProblem;
-import tocsin.oncall.internal.Step;
+import tocsin.oncall.CalendarEvent;
+import tocsin.oncall.CalendarSchema;
+import tocsin.oncall.Calendars;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.OnCallMetrics;
+import tocsin.oncall.Person;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Schedule;
+import tocsin.oncall.ScheduleProblem;
+import tocsin.oncall.Step;
 
 import java.io.IOException;
 import java.time.Duration;

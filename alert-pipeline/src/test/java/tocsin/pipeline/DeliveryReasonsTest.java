@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
-import tocsin.history.internal.Rejection;
+import tocsin.history.Rejection;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.notify.Delivery;

@@ -10,12 +10,12 @@ import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Person;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.Rotation;
-import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.Step;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Person;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.Rotation;
+import tocsin.oncall.Schedule;
+import tocsin.oncall.Step;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.oncall.internal.Heartbeat;
-import tocsin.oncall.internal.HeartbeatSchema;
-import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.OnCallMetrics;
+import tocsin.oncall.Heartbeat;
+import tocsin.oncall.HeartbeatSchema;
+import tocsin.oncall.Heartbeats;
+import tocsin.oncall.OnCallMetrics;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 

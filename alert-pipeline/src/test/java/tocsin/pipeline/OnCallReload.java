@@ -1,6 +1,6 @@
 package tocsin.pipeline;
 
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.OnCallConfig;
 
 /// Reloads a pipeline as a member does.
 final class OnCallReload {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import tocsin.alert.Alert;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.oncall.internal.Person;
+import tocsin.oncall.Person;
 import tocsin.outbox.Terms;
 
 import java.time.Duration;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Rotation;
-import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ScheduleNotices;
-import tocsin.oncall.internal.ScheduleProblem;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Rotation;
+import tocsin.oncall.Schedule;
+import tocsin.oncall.ScheduleNotices;
+import tocsin.oncall.ScheduleProblem;
 
 import java.time.Duration;
 import java.time.LocalDateTime;

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.notify.Delivery;
 import tocsin.pipeline.World.Member;
-import tocsin.ratelimit.internal.TokenBucket;
+import tocsin.quota.TokenBucket;
 
 import java.time.Duration;
 import java.time.Instant;

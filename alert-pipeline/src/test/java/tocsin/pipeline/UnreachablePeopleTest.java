@@ -18,7 +18,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.oncall.internal.DeadEnd;
+import tocsin.oncall.DeadEnd;
 import tocsin.outbox.Terms;
 
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package tocsin.mesh;
 
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,8 +1,6 @@
 package tocsin.config;
 
-import tocsin.config.internal.FileUses;
-import tocsin.config.internal.ZeroValues;
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.integration.Sha256;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
@@ -23,7 +21,7 @@ import java.util.stream.Collectors;
 ///
 /// @param printable the same document, without the values of variables that may be secrets
 /// @param redaction removes the values of variables from a message
-record ConfigDocument(
+public record ConfigDocument(
         YamlNode expanded,
         YamlNode printable,
         ConfigSources sources,
@@ -31,7 +29,7 @@ record ConfigDocument(
     private static final String EXPAND_ENV = "expand_env";
 
     /// @param limit if present, the only files and variables that the document may use
-    static ConfigDocument of(
+    public static ConfigDocument of(
             Path file,
             YamlNode top,
             Map<String, String> environment,

@@ -1,6 +1,6 @@
 package tocsin.config;
 
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.labels.Quoting;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode.Scalar;

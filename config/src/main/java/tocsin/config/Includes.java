@@ -1,8 +1,8 @@
 package tocsin.config;
 
+import tocsin.files.FileErrors;
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileErrors;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

@@ -1,7 +1,6 @@
 package tocsin.config;
 
-import tocsin.config.internal.Shapes;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.YamlNode.Scalar;
 
 import java.net.URI;

@@ -1,6 +1,5 @@
 package tocsin.config;
 
-import tocsin.config.internal.TimeIntervalReader;
 import tocsin.silence.Schedule;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;

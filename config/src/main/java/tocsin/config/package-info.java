@@ -1,5 +1,4 @@
-/// From files as people wrote them to valid domain objects: every problem in one report, with file,
-/// line and field.
+/// What the readers of all files share: documents, includes, variables and time intervals.
 @NullMarked
 package tocsin.config;
 

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.internal.OwnKeys;
-import tocsin.config.internal.Shapes;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.Storages;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;

@@ -1,5 +1,6 @@
 package tocsin.config;
 
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -8,10 +9,10 @@ import java.time.InstantSource;
 import java.util.Map;
 
 /// Creates a reader of `alertmanager.yml` for tests that send nothing.
-final class OfflineReader {
+public final class OfflineReader {
     private OfflineReader() {}
 
-    static AlertmanagerFile with(Map<String, String> environment) {
+    public static AlertmanagerFile with(Map<String, String> environment) {
         return new AlertmanagerFile(
                 new MatcherParser(MatcherParser.Mode.FALLBACK, "config"),
                 "http://localhost",

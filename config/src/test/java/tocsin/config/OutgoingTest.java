@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Settings;
 import tocsin.http.Cidr;
 import tocsin.http.Destinations;
 import tocsin.http.Network;

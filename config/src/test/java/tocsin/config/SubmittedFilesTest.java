@@ -8,6 +8,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;

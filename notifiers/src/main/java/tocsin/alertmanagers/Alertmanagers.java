@@ -6,10 +6,10 @@ import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.labels.TenantHeader;
 import tocsin.loop.EventLoop;
+import tocsin.net.WebUrl;
 import tocsin.relabel.RelabelRule;
-import tocsin.tenant.internal.TenantHeader;
-import tocsin.url.WebUrl;
 
 import java.io.IOException;
 import java.net.URI;

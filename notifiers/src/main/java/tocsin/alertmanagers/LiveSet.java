@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alertmanagers.Discovery.TargetGroup;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.URI;

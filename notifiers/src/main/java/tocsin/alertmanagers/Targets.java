@@ -2,8 +2,8 @@ package tocsin.alertmanagers;
 
 import tocsin.alertmanagers.Discovery.TargetGroup;
 import tocsin.labels.Labels;
+import tocsin.net.WebUrl;
 import tocsin.relabel.RelabelRule;
-import tocsin.url.WebUrl;
 
 import java.net.URI;
 import java.net.URISyntaxException;

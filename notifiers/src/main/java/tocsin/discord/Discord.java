@@ -14,11 +14,11 @@ import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
-import tocsin.layout.internal.Layout;
-import tocsin.layout.internal.Message;
-import tocsin.layout.internal.MessageProvider;
-import tocsin.layout.internal.Preview;
-import tocsin.layout.internal.Room;
+import tocsin.layout.Layout;
+import tocsin.layout.Message;
+import tocsin.layout.MessageProvider;
+import tocsin.layout.Preview;
+import tocsin.layout.Room;
 import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
 

@@ -2,8 +2,8 @@ package tocsin.discord;
 
 import tocsin.integration.Markup;
 import tocsin.integration.TextLimit;
-import tocsin.layout.internal.Link;
-import tocsin.layout.internal.TextFormat;
+import tocsin.layout.Link;
+import tocsin.layout.TextFormat;
 
 import java.time.Instant;
 import java.util.regex.Pattern;

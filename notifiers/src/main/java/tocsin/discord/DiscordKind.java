@@ -3,7 +3,7 @@ package tocsin.discord;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
-import tocsin.layout.internal.Layout;
+import tocsin.layout.Layout;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 

@@ -11,7 +11,7 @@ import tocsin.integration.Cut;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
-import tocsin.layout.internal.Layout;
+import tocsin.layout.Layout;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 

@@ -5,10 +5,10 @@ import com.github.mustachejava.Mustache;
 import com.github.mustachejava.resolver.ClasspathResolver;
 
 import tocsin.integration.HtmlMarkup;
-import tocsin.layout.internal.Block;
-import tocsin.layout.internal.Layout;
-import tocsin.layout.internal.Message;
-import tocsin.layout.internal.Room;
+import tocsin.layout.Block;
+import tocsin.layout.Layout;
+import tocsin.layout.Message;
+import tocsin.layout.Room;
 import tocsin.notify.SendRequest;
 
 import java.io.IOException;

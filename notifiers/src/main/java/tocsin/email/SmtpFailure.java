@@ -7,11 +7,11 @@ import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 
 import tocsin.email.EmailSettings.Server;
 import tocsin.http.UnsendableException;
+import tocsin.net.UnreadableCertificate;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
-import tocsin.tls.internal.UnreadableCertificate;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;

@@ -1,6 +1,6 @@
 package tocsin.email;
 
-import tocsin.layout.internal.Trend;
+import tocsin.layout.Trend;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
-import tocsin.receipt.internal.FollowUp;
+import tocsin.receipt.FollowUp;
 
 import java.io.IOException;
 import java.time.Duration;

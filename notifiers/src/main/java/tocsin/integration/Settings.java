@@ -6,7 +6,7 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 
 import java.net.URI;

@@ -2,7 +2,7 @@ package tocsin.integration;
 
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.URI;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 
 import tocsin.alert.Alert;
-import tocsin.history.internal.detail.KeptAlerts;
+import tocsin.history.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;

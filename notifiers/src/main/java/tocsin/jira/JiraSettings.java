@@ -2,7 +2,7 @@ package tocsin.jira;
 
 import tocsin.integration.MessageField;
 import tocsin.integration.Structured;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.net.URI;
 import java.time.Duration;

@@ -14,8 +14,8 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.layout.internal.Preview;
-import tocsin.layout.internal.Previewable;
+import tocsin.layout.Preview;
+import tocsin.layout.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
 

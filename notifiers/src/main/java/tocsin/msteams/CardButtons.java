@@ -3,8 +3,8 @@ package tocsin.msteams;
 import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
 import tocsin.integration.Settings;
+import tocsin.net.WebUrl;
 import tocsin.notify.Notification;
-import tocsin.url.WebUrl;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package tocsin.msteams;
 
 import tocsin.integration.JsonObject;
-import tocsin.layout.internal.Block;
-import tocsin.layout.internal.Link;
-import tocsin.layout.internal.Message;
+import tocsin.layout.Block;
+import tocsin.layout.Link;
+import tocsin.layout.Message;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,7 @@ import tocsin.http.HttpSettings.Proxy;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
-import tocsin.layout.internal.Layout;
+import tocsin.layout.Layout;
 import tocsin.notify.Notifier;
 import tocsin.yaml.Fields;
 

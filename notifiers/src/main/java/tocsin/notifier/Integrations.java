@@ -2,7 +2,7 @@ package tocsin.notifier;
 
 import tocsin.discord.DiscordKind;
 import tocsin.email.EmailKind;
-import tocsin.googlechat.internal.GoogleChatKind;
+import tocsin.googlechat.GoogleChatKind;
 import tocsin.incidentio.IncidentIoKind;
 import tocsin.integration.IntegrationKind;
 import tocsin.jira.JiraKind;
@@ -16,7 +16,7 @@ import tocsin.rocketchat.RocketChatKind;
 import tocsin.slack.SlackKind;
 import tocsin.sns.SnsKind;
 import tocsin.telegram.TelegramKind;
-import tocsin.twilio.internal.TwilioKind;
+import tocsin.twilio.TwilioKind;
 import tocsin.victorops.VictorOpsKind;
 import tocsin.webex.WebexKind;
 import tocsin.webhook.WebhookKind;

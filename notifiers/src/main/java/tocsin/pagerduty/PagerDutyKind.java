@@ -6,7 +6,7 @@ import tocsin.integration.IntegrationKind;
 import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
 import tocsin.integration.Structured;
-import tocsin.layout.internal.Layout;
+import tocsin.layout.Layout;
 import tocsin.notify.Notifier;
 import tocsin.pagerduty.PagerDuty.Event;
 import tocsin.pagerduty.PagerDuty.Image;

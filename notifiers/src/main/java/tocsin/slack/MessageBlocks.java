@@ -3,10 +3,10 @@ package tocsin.slack;
 import tocsin.integration.Json;
 import tocsin.integration.Markup;
 import tocsin.integration.TextLimit;
-import tocsin.layout.internal.Block;
-import tocsin.layout.internal.Link;
-import tocsin.layout.internal.Message;
-import tocsin.layout.internal.TextFormat;
+import tocsin.layout.Block;
+import tocsin.layout.Link;
+import tocsin.layout.Message;
+import tocsin.layout.TextFormat;
 
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.MessageField;
 import tocsin.integration.Settings;
-import tocsin.layout.internal.Layout;
+import tocsin.layout.Layout;
 import tocsin.notify.Notifier;
 import tocsin.slack.SlackMessage.Action;
 import tocsin.slack.SlackMessage.Attachment;

@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.integration.Cut;
 import tocsin.integration.Renderer;
-import tocsin.layout.internal.Layout;
-import tocsin.layout.internal.Link;
-import tocsin.layout.internal.Message;
-import tocsin.layout.internal.Room;
-import tocsin.layout.internal.TextFormat;
+import tocsin.layout.Layout;
+import tocsin.layout.Link;
+import tocsin.layout.Message;
+import tocsin.layout.Room;
+import tocsin.layout.TextFormat;
 import tocsin.notify.SendRequest;
 import tocsin.slack.SlackMessage.Attachment;
 import tocsin.slack.SlackMessage.Content;

@@ -10,7 +10,7 @@ import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
-import tocsin.layout.internal.Message;
+import tocsin.layout.Message;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
 

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
-import tocsin.layout.internal.Preview;
-import tocsin.layout.internal.Preview.Paragraph;
-import tocsin.layout.internal.Preview.Style;
+import tocsin.layout.Preview;
+import tocsin.layout.Preview.Paragraph;
+import tocsin.layout.Preview.Style;
 
 import java.util.ArrayList;
 import java.util.List;

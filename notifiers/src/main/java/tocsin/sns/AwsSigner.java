@@ -11,7 +11,7 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.SayableException;
 import tocsin.http.UnsendableException;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.URI;

@@ -1,6 +1,6 @@
 package tocsin.sns;
 
-import tocsin.alert.internal.PhoneNumbers;
+import tocsin.alert.PhoneNumbers;
 import tocsin.http.Answer;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
@@ -14,8 +14,8 @@ import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
-import tocsin.layout.internal.Preview;
-import tocsin.layout.internal.Previewable;
+import tocsin.layout.Preview;
+import tocsin.layout.Previewable;
 import tocsin.notify.Delivery;
 import tocsin.notify.Delivery.Reason;
 import tocsin.notify.Delivery.TryLater;

@@ -3,9 +3,9 @@ package tocsin.telegram;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Markup;
 import tocsin.integration.TextLimit;
-import tocsin.layout.internal.Link;
-import tocsin.layout.internal.Message;
-import tocsin.layout.internal.TextFormat;
+import tocsin.layout.Link;
+import tocsin.layout.Message;
+import tocsin.layout.TextFormat;
 
 import java.util.regex.Pattern;
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import tocsin.integration.Fixtures;
-import tocsin.layout.internal.ExampleAlerts;
+import tocsin.layout.ExampleAlerts;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;

@@ -13,8 +13,8 @@ import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
-import tocsin.notify.internal.SendContext;
 import tocsin.template.TemplateException;
 
 import java.io.BufferedReader;

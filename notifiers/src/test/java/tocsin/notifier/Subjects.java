@@ -1,7 +1,7 @@
 package tocsin.notifier;
 
 import tocsin.discord.DiscordKind;
-import tocsin.googlechat.internal.GoogleChatKind;
+import tocsin.googlechat.GoogleChatKind;
 import tocsin.http.Network;
 import tocsin.http.Sink;
 import tocsin.incidentio.IncidentIoKind;
@@ -20,7 +20,7 @@ import tocsin.rocketchat.RocketChatKind;
 import tocsin.slack.SlackKind;
 import tocsin.sns.SnsKind;
 import tocsin.telegram.TelegramKind;
-import tocsin.twilio.internal.TwilioKind;
+import tocsin.twilio.TwilioKind;
 import tocsin.victorops.VictorOpsKind;
 import tocsin.webex.WebexKind;
 import tocsin.webhook.WebhookKind;

@@ -12,11 +12,11 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
+import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
-import tocsin.notify.internal.SendContext;
-import tocsin.receipt.internal.FollowUp;
-import tocsin.receipt.internal.Ticket;
-import tocsin.receipt.internal.Urgency;
+import tocsin.receipt.FollowUp;
+import tocsin.receipt.Ticket;
+import tocsin.receipt.Urgency;
 import tocsin.testkit.Await;
 
 import java.net.URI;

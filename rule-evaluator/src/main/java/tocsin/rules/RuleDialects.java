@@ -1,8 +1,8 @@
 package tocsin.rules;
 
-import tocsin.duration.internal.FractionalDuration;
+import tocsin.duration.FractionalDuration;
 import tocsin.labels.Quoting;
-import tocsin.tenant.internal.TenantHeader;
+import tocsin.labels.TenantHeader;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 

@@ -1,6 +1,6 @@
 package tocsin.rules;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;

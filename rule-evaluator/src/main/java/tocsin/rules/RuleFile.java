@@ -2,7 +2,7 @@ package tocsin.rules;
 
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

@@ -1,7 +1,7 @@
 package tocsin.rules;
 
 import tocsin.labels.Scope;
-import tocsin.rules.internal.time.Slots;
+import tocsin.rules.time.Slots;
 
 import java.time.Duration;
 import java.time.Instant;

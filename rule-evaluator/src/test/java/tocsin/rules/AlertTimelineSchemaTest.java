@@ -1,8 +1,8 @@
 package tocsin.rules;
 
 import tocsin.replica.Versioned;
-import tocsin.rules.internal.replicated.AlertTimeline;
-import tocsin.rules.internal.replicated.AlertTimelineSchema;
+import tocsin.rules.replicated.AlertTimeline;
+import tocsin.rules.replicated.AlertTimelineSchema;
 import tocsin.testkit.Draw;
 
 import java.time.Instant;

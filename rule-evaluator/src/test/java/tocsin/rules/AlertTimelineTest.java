@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.rules.internal.replicated.AlertTimeline;
-import tocsin.rules.internal.replicated.AlertTimeline.Episode;
+import tocsin.rules.replicated.AlertTimeline;
+import tocsin.rules.replicated.AlertTimeline.Episode;
 
 import java.time.Instant;
 import java.util.Optional;

@@ -10,8 +10,8 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.schedule.DependencyBarrier;
-import tocsin.rules.internal.time.Slots;
+import tocsin.rules.schedule.DependencyBarrier;
+import tocsin.rules.time.Slots;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
-import tocsin.rules.internal.schedule.RuleManager;
+import tocsin.rules.schedule.RuleManager;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 import tocsin.testkit.Skewed;

@@ -1,8 +1,8 @@
 package tocsin.rules;
 
 import tocsin.replica.Versioned;
-import tocsin.rules.internal.replicated.LagStart;
-import tocsin.rules.internal.replicated.LagStartSchema;
+import tocsin.rules.replicated.LagStart;
+import tocsin.rules.replicated.LagStartSchema;
 import tocsin.testkit.Draw;
 
 import java.time.Instant;

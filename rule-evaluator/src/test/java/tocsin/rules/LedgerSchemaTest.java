@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
-import tocsin.rules.internal.replicated.LedgerEntry;
-import tocsin.rules.internal.replicated.LedgerSchema;
+import tocsin.rules.replicated.LedgerEntry;
+import tocsin.rules.replicated.LedgerSchema;
 import tocsin.testkit.Draw;
 
 import java.time.Instant;

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.LogExpression;
-import tocsin.rules.internal.group.LogsFunction;
+import tocsin.rules.group.LogExpression;
+import tocsin.rules.group.LogsFunction;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -11,8 +11,8 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.TestCluster.Member;
-import tocsin.rules.internal.replicated.GroupAssignment;
-import tocsin.rules.internal.replicated.GroupAssignmentSchema;
+import tocsin.rules.replicated.GroupAssignment;
+import tocsin.rules.replicated.GroupAssignmentSchema;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -12,7 +12,7 @@ import tocsin.rules.RuleGroupMark.Kind;
 import tocsin.rules.RuleGroupMark.Tick;
 import tocsin.rules.SampleSink.Refused;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.schedule.RuleManager;
+import tocsin.rules.schedule.RuleManager;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 import tocsin.yaml.Problems;

@@ -2,8 +2,8 @@ package tocsin.rules;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.DamageAwareSelector;
-import tocsin.promql.internal.DamageAwareSelector.DamagedSeries;
+import tocsin.promql.DamageAwareSelector;
+import tocsin.promql.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;

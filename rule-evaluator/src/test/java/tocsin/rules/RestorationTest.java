@@ -11,7 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.replica.ReplicatedMap;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.state.TimerRestoration;
+import tocsin.rules.state.TimerRestoration;
 
 import java.time.Duration;
 import java.time.Instant;

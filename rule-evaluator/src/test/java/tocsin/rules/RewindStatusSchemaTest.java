@@ -1,8 +1,8 @@
 package tocsin.rules;
 
 import tocsin.replica.Versioned;
-import tocsin.rules.internal.replicated.RewindStatus;
-import tocsin.rules.internal.replicated.RewindStatusSchema;
+import tocsin.rules.replicated.RewindStatus;
+import tocsin.rules.replicated.RewindStatusSchema;
 import tocsin.testkit.Draw;
 
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package tocsin.rules;
 
 import tocsin.replica.Versioned;
-import tocsin.rules.internal.replicated.RulesVersion;
-import tocsin.rules.internal.replicated.RulesVersionSchema;
+import tocsin.rules.replicated.RulesVersion;
+import tocsin.rules.replicated.RulesVersionSchema;
 import tocsin.testkit.Draw;
 
 import java.time.Instant;

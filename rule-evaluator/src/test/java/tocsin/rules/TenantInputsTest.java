@@ -12,9 +12,9 @@ import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.Lateness;
-import tocsin.rules.internal.group.PushedExpression;
-import tocsin.rules.internal.group.PushedExpression.InputSeries;
+import tocsin.rules.group.Lateness;
+import tocsin.rules.group.PushedExpression;
+import tocsin.rules.group.PushedExpression.InputSeries;
 import tocsin.rules.promql.EmbeddedStoreExpressions;
 
 import java.time.Duration;

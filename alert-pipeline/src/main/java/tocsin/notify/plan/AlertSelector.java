@@ -2,9 +2,9 @@ package tocsin.notify.plan;
 
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
-import tocsin.duration.internal.Instants;
-import tocsin.incident.internal.Continuity;
-import tocsin.incident.internal.Continuity.Evidence;
+import tocsin.duration.Instants;
+import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.replica.Replication;

@@ -3,7 +3,7 @@ package tocsin.server;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.http.internal.LegacyTls;
+import tocsin.http.LegacyTls;
 import tocsin.server.cli.Cli;
 import tocsin.server.demo.Demo;
 import tocsin.server.environment.NameCache;

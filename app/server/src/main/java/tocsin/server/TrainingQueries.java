@@ -1,7 +1,7 @@
 package tocsin.server;
 
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.util.List;
 

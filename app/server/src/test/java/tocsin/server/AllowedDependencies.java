@@ -40,16 +40,11 @@ record AllowedDependencies(
         return "tocsin." + name;
     }
 
-    /// The package that an `internal` package belongs to; any other package is returned as it is.
-    static String withoutInternal(String name) {
-        return name.replaceFirst("\\.internal$", "");
-    }
-
     boolean allows(String from, String to) {
         if (!moduleOfPackage.containsKey(from) || !moduleOfPackage.containsKey(to)) {
             return false;
         }
-        return withoutInternal(from).equals(withoutInternal(to))
+        return from.equals(to)
                 || packagesOfPackage.get(from).contains(to)
                 || modulesOfModule.get(moduleOfPackage.get(from)).contains(moduleOfPackage.get(to));
     }

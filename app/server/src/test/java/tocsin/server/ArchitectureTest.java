@@ -10,15 +10,12 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import com.tngtech.archunit.library.dependencies.SliceAssignment;
-import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -155,7 +152,8 @@ class ArchitectureTest {
     @Test
     void noPackageHasAVagueName() {
         var found = new TreeSet<String>();
-        Set<String> vague = Set.of("util", "utils", "common", "impl", "core", "manager", "misc");
+        Set<String> vague =
+                Set.of("internal", "util", "utils", "common", "impl", "core", "manager", "misc");
         for (JavaClass type : CLASSES) {
             for (String part : type.getPackageName().split("\\.", -1)) {
                 if (vague.contains(part)) {
@@ -168,9 +166,9 @@ class ArchitectureTest {
 
     @ParameterizedTest
     @CsvSource({
-        "tocsin.pipeline.internal.late, LateAlerts",
-        "tocsin.rules.internal.backlog, Arrivals Backlogs",
-        "tocsin.rules.internal.rewind, Rewinder RewindableGroup"
+        "tocsin.late, LateAlerts",
+        "tocsin.rules.backlog, Arrivals Backlogs",
+        "tocsin.rules.rewind, Rewinder RewindableGroup"
     })
     void lateDataIsUsedOnlyThroughItsEntryClasses(String layer, String entries) {
         var used = new TreeSet<String>();
@@ -189,40 +187,9 @@ class ArchitectureTest {
         assertThat(used).containsExactlyInAnyOrder(entries.split(" "));
     }
 
-    /// A package and its own `internal` are one slice if they use each other, as when a released
-    /// class delegates. A cycle through any third package is still found.
-    private static final class ByPackage implements SliceAssignment {
-        private final Set<List<String>> uses = new HashSet<>();
-
-        ByPackage() {
-            for (JavaClass type : CLASSES) {
-                for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
-                    uses.add(
-                            List.of(
-                                    type.getPackageName(),
-                                    dependency.getTargetClass().getPackageName()));
-                }
-            }
-        }
-
-        @Override
-        public SliceIdentifier getIdentifierOf(JavaClass type) {
-            String own = type.getPackageName();
-            String parent = AllowedDependencies.withoutInternal(own);
-            boolean isMutual =
-                    uses.contains(List.of(own, parent)) && uses.contains(List.of(parent, own));
-            return SliceIdentifier.of(isMutual ? parent : own);
-        }
-
-        @Override
-        public String getDescription() {
-            return "packages, each with its own internal package";
-        }
-    }
-
     @Test
     void packagesHaveNoCycles() {
-        slices().assignedFrom(new ByPackage()).should().beFreeOfCycles().check(CLASSES);
+        slices().matching("tocsin.(**)").should().beFreeOfCycles().check(CLASSES);
     }
 
     @Test
@@ -257,7 +224,7 @@ class ArchitectureTest {
         assertThat(CLASSES.size()).isGreaterThan(300);
         assertThat(CLASSES.contain("tocsin.mesh.Mesh")).isTrue();
         assertThat(CLASSES.contain("tocsin.dispatch.Dispatcher")).isTrue();
-        assertThat(CLASSES.contain("tocsin.rules.internal.schedule.RuleManager")).isTrue();
+        assertThat(CLASSES.contain("tocsin.rules.schedule.RuleManager")).isTrue();
     }
 
     private static boolean is(JavaAccess<?> access, Map<String, Set<String>> forbidden) {

@@ -6,7 +6,7 @@ import tocsin.history.DiskHistory;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.HistorySettings;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 

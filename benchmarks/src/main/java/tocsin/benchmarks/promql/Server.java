@@ -2,7 +2,7 @@ package tocsin.benchmarks.promql;
 
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.net.URI;

@@ -10,7 +10,7 @@ import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
 import tocsin.storage.block.BlockFolders;
 import tocsin.storage.codec.ByteOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.nio.file.Files;

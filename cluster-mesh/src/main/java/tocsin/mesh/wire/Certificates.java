@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.tls.internal.ClientIdentity;
-import tocsin.tls.internal.ServerTrust;
+import tocsin.net.ClientIdentity;
+import tocsin.net.ServerTrust;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.mesh.Links;
+import tocsin.mesh.Reachability;
 import tocsin.mesh.UnreachablePeer;
 import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.atomix.Handshake.Failure;
 import tocsin.mesh.atomix.Handshake.Identity;
-import tocsin.mesh.internal.Reachability;
 
 import java.time.Duration;
 import java.util.List;

@@ -11,7 +11,7 @@ import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.mesh.wire.Admission;
 import tocsin.mesh.wire.Trust;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.testkit.Await;
 
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package tocsin.mesh.atomix;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.testkit.Await;
 import tocsin.testkit.SelfSignedKey;
 

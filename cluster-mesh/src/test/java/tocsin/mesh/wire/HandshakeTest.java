@@ -7,7 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.DataInputStream;
 import java.io.IOException;

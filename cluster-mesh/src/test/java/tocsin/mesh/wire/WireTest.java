@@ -17,7 +17,7 @@ import tocsin.mesh.Links;
 import tocsin.mesh.UnreachablePeer.Cause;
 import tocsin.mesh.wire.Certificates.Identity;
 import tocsin.mesh.wire.Certificates.Material;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.testkit.SelfSignedKey;
 
 import java.io.IOException;

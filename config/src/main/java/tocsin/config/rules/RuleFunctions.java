@@ -10,7 +10,7 @@ import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
 import tocsin.rules.ExpressionLink;
-import tocsin.rules.internal.group.LogsFunction;
+import tocsin.rules.group.LogsFunction;
 
 import java.net.URI;
 import java.time.Duration;

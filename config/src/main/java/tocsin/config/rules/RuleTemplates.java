@@ -11,15 +11,15 @@ import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
+import tocsin.promql.HiddenLabels;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
-import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.TemplateExpander;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.util.ArrayList;
 import java.util.HashMap;

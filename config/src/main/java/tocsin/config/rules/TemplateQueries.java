@@ -8,7 +8,7 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.util.List;
 

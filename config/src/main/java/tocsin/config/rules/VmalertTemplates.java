@@ -2,7 +2,7 @@ package tocsin.config.rules;
 
 import com.google.common.net.PercentEscaper;
 
-import tocsin.duration.internal.FractionalDuration;
+import tocsin.duration.FractionalDuration;
 import tocsin.gotemplate.Escapes;
 import tocsin.gotemplate.Humanize;
 import tocsin.gotemplate.TextFunctions;
@@ -13,7 +13,7 @@ import tocsin.gotemplate.value.Layouts;
 import tocsin.gotemplate.value.Times;
 import tocsin.gotemplate.value.Value;
 import tocsin.rules.ExpressionLink;
-import tocsin.rules.internal.group.AlertVariables;
+import tocsin.rules.group.AlertVariables;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

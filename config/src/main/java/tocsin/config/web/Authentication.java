@@ -1,6 +1,6 @@
 package tocsin.config.web;
 
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.http.Cidr;
 import tocsin.http.HttpSettings;
 import tocsin.http.Secret;

@@ -1,6 +1,6 @@
 package tocsin.config.web;
 
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.config.web.Authentication.BearerToken;
 import tocsin.config.web.Authentication.Oidc;
 import tocsin.config.web.Authentication.RoleMapping;
@@ -10,7 +10,7 @@ import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.Secret;
 import tocsin.labels.Scope;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;

@@ -1,6 +1,6 @@
 package tocsin.config.web;
 
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.config.web.WebConfig.ClientAuth;
 import tocsin.config.web.WebConfig.RateLimit;
 import tocsin.config.web.WebConfig.Tls;

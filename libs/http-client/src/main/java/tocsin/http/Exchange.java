@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,7 +5,7 @@ import org.eclipse.jetty.client.Origin;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpStatus;
 
-import tocsin.tls.internal.UnreadableCertificate;
+import tocsin.net.UnreadableCertificate;
 
 import java.io.EOFException;
 import java.io.IOException;

@@ -24,7 +24,7 @@ import org.eclipse.jetty.util.SocketAddressResolver;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
 
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.IDN;

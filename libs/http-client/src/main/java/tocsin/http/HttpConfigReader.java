@@ -2,7 +2,7 @@ package tocsin.http;
 
 import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.HttpSettings.Proxy;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 

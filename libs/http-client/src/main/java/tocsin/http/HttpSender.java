@@ -5,11 +5,11 @@ import org.eclipse.jetty.http.HttpHeader;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.http.HttpSettings.Authorization;
+import tocsin.labels.TenantHeader;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-import tocsin.tenant.internal.TenantHeader;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.io.OutputStream;

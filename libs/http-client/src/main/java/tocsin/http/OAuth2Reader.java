@@ -1,7 +1,7 @@
 package tocsin.http;
 
 import tocsin.http.OAuth2Settings.Grant;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 
 import java.net.URI;

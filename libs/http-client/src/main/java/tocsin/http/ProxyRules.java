@@ -1,7 +1,7 @@
 package tocsin.http;
 
 import tocsin.http.HttpSettings.Proxy;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.net.InetAddress;
 import java.net.URI;

@@ -2,8 +2,8 @@ package tocsin.http;
 
 import org.jspecify.annotations.Nullable;
 
+import tocsin.files.FileErrors;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileErrors;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package tocsin.http;
 
-import tocsin.tls.internal.ServerTrust;
+import tocsin.net.ServerTrust;
 
 import java.io.IOException;
 import java.net.Socket;

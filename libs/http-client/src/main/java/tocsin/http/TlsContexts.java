@@ -2,9 +2,9 @@ package tocsin.http;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.tls.internal.ClientIdentity;
-import tocsin.tls.internal.ServerTrust;
-import tocsin.tls.internal.UnreadableCertificate;
+import tocsin.net.ClientIdentity;
+import tocsin.net.ServerTrust;
+import tocsin.net.UnreadableCertificate;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.replica.NewerVersionException;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package tocsin.durable;
 
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;

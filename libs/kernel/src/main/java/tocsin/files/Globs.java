@@ -1,7 +1,5 @@
 package tocsin.files;
 
-import tocsin.files.internal.FileSnapshot;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,6 @@ package tocsin.files;
 
 import org.snakeyaml.engine.v2.api.YamlUnicodeReader;
 
-import tocsin.files.internal.FileSnapshot;
-
 import java.io.ByteArrayInputStream;
 import java.io.CharConversionException;
 import java.io.IOException;

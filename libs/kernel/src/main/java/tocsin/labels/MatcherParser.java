@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package tocsin.labels;
 
-import tocsin.quoting.internal.GoQuoter;
+import tocsin.text.GoQuoter;
 
 /// Strings between double quotes, as Go's `strconv.Quote` writes them.
 

@@ -2,7 +2,7 @@ package tocsin.labels;
 
 import com.google.re2j.PatternSyntaxException;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;

@@ -2,7 +2,7 @@ package tocsin.labels;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.util.Collections;
 import java.util.HashSet;

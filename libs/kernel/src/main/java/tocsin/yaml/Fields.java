@@ -1,7 +1,7 @@
 package tocsin.yaml;
 
 import tocsin.duration.DurationText;
-import tocsin.spelling.internal.Spelling;
+import tocsin.text.Spelling;
 import tocsin.yaml.YamlNode.Mapping;
 import tocsin.yaml.YamlNode.Scalar;
 import tocsin.yaml.YamlNode.Sequence;

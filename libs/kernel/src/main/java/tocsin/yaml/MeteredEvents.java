@@ -4,7 +4,7 @@ import org.snakeyaml.engine.v2.events.CollectionEndEvent;
 import org.snakeyaml.engine.v2.events.Event;
 import org.snakeyaml.engine.v2.parser.Parser;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 /// Charges the nodes that the YAML library builds from a parser's events.
 record MeteredEvents(Parser events) implements Parser {

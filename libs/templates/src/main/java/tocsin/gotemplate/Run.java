@@ -5,8 +5,8 @@ import tocsin.gotemplate.parse.Tree;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Quotes;
 import tocsin.gotemplate.value.Value;
-import tocsin.metering.internal.Pacing;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.Pacing;
+import tocsin.metering.RequestMemory;
 
 import java.util.List;
 

@@ -11,7 +11,7 @@ import tocsin.gotemplate.value.GoFunction;
 import tocsin.gotemplate.value.GoType;
 import tocsin.gotemplate.value.Value;
 import tocsin.labels.Labels;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package tocsin.template;
 
-import tocsin.metering.internal.Pacing;
+import tocsin.metering.Pacing;
 
 import java.util.Optional;
 

@@ -8,7 +8,7 @@ import com.github.mustachejava.reflect.ReflectionObjectHandler;
 import com.github.mustachejava.util.Wrapper;
 
 import tocsin.gotemplate.Limits;
-import tocsin.metering.internal.Pacing;
+import tocsin.metering.Pacing;
 
 import java.io.IOException;
 import java.io.Reader;

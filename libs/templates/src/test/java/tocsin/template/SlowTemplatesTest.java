@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.gotemplate.Limits;
 import tocsin.labels.Labels;
-import tocsin.metering.internal.Pacing;
+import tocsin.metering.Pacing;
 
 import java.time.InstantSource;
 import java.util.List;

@@ -4,13 +4,13 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.PartitionedSource;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.promql.eval.Sharing;
-import tocsin.promql.internal.PartitionedSource;
-import tocsin.promql.internal.SourceSeries;
 import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -20,8 +20,8 @@ import tocsin.rules.Expression;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink;
-import tocsin.rules.internal.group.ScopedExpressions;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.ScopedExpressions;
+import tocsin.rules.group.SourceGroups;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package tocsin.rules.promql;
 import tocsin.labels.Labels;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
-import tocsin.rules.internal.group.Lateness;
-import tocsin.rules.internal.group.PushedExpression.InputSeries;
-import tocsin.rules.internal.time.RuleTiming;
+import tocsin.rules.group.Lateness;
+import tocsin.rules.group.PushedExpression.InputSeries;
+import tocsin.rules.time.RuleTiming;
 
 import java.util.Arrays;
 import java.util.stream.IntStream;

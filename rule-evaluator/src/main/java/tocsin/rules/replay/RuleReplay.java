@@ -21,8 +21,7 @@ import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.TemplateExpander;
-import tocsin.rules.internal.schedule.RuleManager;
-import tocsin.rules.replay.internal.OpaqueSource;
+import tocsin.rules.schedule.RuleManager;
 
 import java.time.Duration;
 import java.time.Instant;

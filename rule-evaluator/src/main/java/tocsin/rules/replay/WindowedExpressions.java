@@ -16,12 +16,9 @@ import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.ScopedExpressions;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.ScopedExpressions;
+import tocsin.rules.group.SourceGroups;
 import tocsin.rules.promql.PromqlExpressions;
-import tocsin.rules.replay.internal.OpaqueSource;
-import tocsin.rules.replay.internal.QuerySource;
-import tocsin.rules.replay.internal.RemoteSource;
 
 import java.util.ArrayList;
 import java.util.List;

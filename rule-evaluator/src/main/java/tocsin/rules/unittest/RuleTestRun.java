@@ -22,13 +22,12 @@ import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.TemplateExpander;
-import tocsin.rules.internal.schedule.RuleBench;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
+import tocsin.rules.schedule.RuleBench;
 import tocsin.rules.unittest.RuleTestFile.AlertCheck;
 import tocsin.rules.unittest.RuleTestFile.ExpectedAlert;
 import tocsin.rules.unittest.RuleTestFile.Test;
-import tocsin.rules.unittest.internal.ServerRules;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package tocsin.storage.block;
 
+import tocsin.storage.Ulid;
 import tocsin.storage.block.BlockVerifier.Depth;
-import tocsin.storage.internal.Ulid;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

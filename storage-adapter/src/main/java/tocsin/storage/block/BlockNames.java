@@ -1,6 +1,6 @@
 package tocsin.storage.block;
 
-import tocsin.storage.internal.Ulid;
+import tocsin.storage.Ulid;
 
 import java.time.Instant;
 import java.util.random.RandomGenerator;

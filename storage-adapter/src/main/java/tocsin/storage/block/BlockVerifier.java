@@ -2,9 +2,9 @@ package tocsin.storage.block;
 
 import org.roaringbitmap.RoaringBitmap;
 
+import tocsin.storage.Ulid;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.internal.Ulid;
 
 import java.io.IOException;
 import java.nio.file.Files;

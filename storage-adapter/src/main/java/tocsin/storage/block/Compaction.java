@@ -3,7 +3,7 @@ package tocsin.storage.block;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;

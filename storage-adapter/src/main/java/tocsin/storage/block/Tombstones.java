@@ -1,6 +1,6 @@
 package tocsin.storage.block;
 
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.codec.ByteIn;
 import tocsin.storage.codec.ByteOut;

@@ -2,7 +2,7 @@ package tocsin.storage.chunk;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.SampleBuffer;

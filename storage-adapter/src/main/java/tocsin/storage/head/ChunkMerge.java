@@ -2,7 +2,7 @@ package tocsin.storage.head;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.Encoding;

@@ -6,7 +6,7 @@ import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
-import tocsin.metering.internal.CpuShares;
+import tocsin.metering.CpuShares;
 import tocsin.promql.source.Patience;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;

@@ -5,7 +5,7 @@ import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.head.Exemplars.Exemplar;
 
 import java.io.IOException;

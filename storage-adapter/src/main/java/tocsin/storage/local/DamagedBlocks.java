@@ -7,9 +7,9 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import tocsin.storage.Ulid;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockMeta;
-import tocsin.storage.internal.Ulid;
 import tocsin.storage.local.BlockDamage.FoundBy;
 
 import java.io.IOException;

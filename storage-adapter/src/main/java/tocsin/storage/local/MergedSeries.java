@@ -3,7 +3,7 @@ package tocsin.storage.local;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;

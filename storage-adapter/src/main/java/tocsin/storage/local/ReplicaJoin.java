@@ -2,8 +2,8 @@ package tocsin.storage.local;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.DamageAwareSelector;
-import tocsin.promql.internal.JoinedSeries;
+import tocsin.promql.DamageAwareSelector;
+import tocsin.promql.JoinedSeries;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.DamageAwareSelector;
+import tocsin.promql.DamageAwareSelector;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;

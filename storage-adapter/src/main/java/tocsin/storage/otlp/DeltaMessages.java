@@ -7,7 +7,7 @@ import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.ingest.HistogramIn;
 import tocsin.storage.ingest.HistogramOut;
 import tocsin.storage.otlp.StoredTotals.Lookup;

@@ -6,7 +6,6 @@ import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.otlp.OtlpPoint.Basis;
 import tocsin.storage.otlp.OtlpPoint.Buckets;
-import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.util.ArrayList;
 import java.util.Arrays;

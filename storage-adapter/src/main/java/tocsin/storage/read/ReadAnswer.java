@@ -6,7 +6,7 @@ import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.memory.Footprint;
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
@@ -15,7 +15,7 @@ import tocsin.storage.chunk.Encoding;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.ingest.HistogramIn;
 
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package tocsin.storage.read;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;

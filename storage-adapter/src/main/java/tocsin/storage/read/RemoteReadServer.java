@@ -4,7 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.ScopedSource;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
@@ -16,7 +16,7 @@ import tocsin.storage.chunk.Recode;
 import tocsin.storage.codec.ByteOut;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.ingest.HistogramOut;
 import tocsin.storage.read.ReadRequest.Query;
 

@@ -9,8 +9,8 @@ import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.read.ReadRequest.Query;
+import tocsin.storage.remote.RemoteErrors;
 import tocsin.storage.remote.Transport;
-import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.net.URI;

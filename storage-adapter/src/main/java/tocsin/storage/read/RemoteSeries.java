@@ -1,7 +1,7 @@
 package tocsin.storage.read;
 
 import tocsin.labels.Labels;
-import tocsin.promql.internal.Merging;
+import tocsin.promql.Merging;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
 

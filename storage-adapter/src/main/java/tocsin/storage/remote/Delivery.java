@@ -1,7 +1,5 @@
 package tocsin.storage.remote;
 
-import tocsin.storage.remote.internal.RemoteErrors;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

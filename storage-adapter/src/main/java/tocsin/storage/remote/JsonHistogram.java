@@ -1,6 +1,6 @@
 package tocsin.storage.remote;
 
-import static tocsin.storage.remote.internal.QueryResponse.number;
+import static tocsin.storage.remote.QueryResponse.number;
 
 import com.fasterxml.jackson.databind.JsonNode;
 

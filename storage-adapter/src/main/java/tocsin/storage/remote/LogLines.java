@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import tocsin.rules.EvaluationException;
 import tocsin.rules.QueryLanguage;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -8,11 +8,8 @@ import tocsin.labels.Scope;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.LogFields;
+import tocsin.rules.group.LogFields;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
-import tocsin.storage.remote.internal.LogsQl;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.net.URLEncoder;

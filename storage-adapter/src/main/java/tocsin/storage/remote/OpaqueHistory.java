@@ -5,7 +5,7 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.replay.internal.OpaqueSource;
+import tocsin.rules.replay.OpaqueSource;
 
 import java.util.List;
 import java.util.OptionalInt;

@@ -4,8 +4,6 @@ import tocsin.labels.Labels;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import tocsin.rules.EvaluationException;
 import tocsin.rules.Expressions;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.memory.MemorySeries;
-import tocsin.rules.replay.internal.QuerySource;
+import tocsin.rules.replay.QuerySource;
 
 import java.util.List;
 import java.util.stream.Collectors;

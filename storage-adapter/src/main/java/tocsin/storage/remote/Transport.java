@@ -1,9 +1,9 @@
 package tocsin.storage.remote;
 
 import tocsin.labels.Scope;
-import tocsin.storage.codec.internal.SeriesProto;
-import tocsin.tenant.internal.TenantHeader;
-import tocsin.url.WebUrl;
+import tocsin.labels.TenantHeader;
+import tocsin.net.WebUrl;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.net.URI;

@@ -8,7 +8,7 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.ingest.HistogramOut;
 
 import java.util.Arrays;

@@ -21,7 +21,7 @@ import tocsin.promql.eval.Prepared;
 import tocsin.promql.eval.Result;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.ingest.RemoteWriteReceiver;

@@ -16,7 +16,7 @@ import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.rules.SampleSink;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;

@@ -29,7 +29,6 @@ import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
-import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.net.ConnectException;
 import java.nio.charset.StandardCharsets;

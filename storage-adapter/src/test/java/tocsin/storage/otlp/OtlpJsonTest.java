@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.storage.codec.CorruptDataException;
-import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.io.IOException;
 import java.util.Arrays;

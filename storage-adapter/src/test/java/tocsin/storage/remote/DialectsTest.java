@@ -19,7 +19,7 @@ import tocsin.rules.Expressions;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.group.LogExpression;
+import tocsin.rules.group.LogExpression;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
 
 import java.net.URI;

@@ -1,6 +1,6 @@
 package tocsin.storage.remote;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.testkit.Await;
 
 import java.io.IOException;

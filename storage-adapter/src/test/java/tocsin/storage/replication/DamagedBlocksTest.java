@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.DamageAwareSelector;
+import tocsin.promql.DamageAwareSelector;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
 import tocsin.rules.SampleSink.Sample;

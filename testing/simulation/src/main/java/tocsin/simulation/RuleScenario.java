@@ -10,7 +10,7 @@ import tocsin.replica.LoneReplication;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleMetrics;
-import tocsin.rules.internal.schedule.RuleManager;
+import tocsin.rules.schedule.RuleManager;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RoutedStorages;
 import tocsin.server.member.rules.RulesPart;

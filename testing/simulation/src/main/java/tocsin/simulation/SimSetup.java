@@ -2,7 +2,7 @@ package tocsin.simulation;
 
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.cluster.ClusterTiming;
-import tocsin.config.AlertmanagerFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
@@ -10,7 +10,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.Calendars;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
 import tocsin.promql.eval.Engine;

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import tocsin.alert.Alert;
-import tocsin.alert.internal.Severity;
+import tocsin.alert.Severity;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.problem.RouteFacts;
+import tocsin.problem.detect.RouteFacts;
 import tocsin.routing.Route;
 import tocsin.simulation.RouteShapes.Shape;
 

@@ -11,7 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.ProblemKind;
 import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.Heartbeats;
 import tocsin.rules.SampleSink.Sample;
 
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package tocsin.simulation;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.duration.internal.Instants;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.duration.Instants;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Integration;

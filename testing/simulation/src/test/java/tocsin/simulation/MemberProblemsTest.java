@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.ProblemKind;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package tocsin.simulation;
 
-import tocsin.duration.internal.Instants;
+import tocsin.duration.Instants;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;

@@ -15,7 +15,7 @@ import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.Heartbeats;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.rules.SampleSink.Sample;
 

@@ -19,12 +19,12 @@ import tocsin.http.Network;
 import tocsin.http.Sink;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.Shift;
+import tocsin.oncall.Heartbeats;
+import tocsin.oncall.Shift;
 import tocsin.pipeline.Explanation;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.simulation.PhoneProviders.Accepted;
-import tocsin.twilio.internal.TwilioCallback;
+import tocsin.twilio.TwilioCallback;
 
 import java.security.GeneralSecurityException;
 import java.time.Duration;

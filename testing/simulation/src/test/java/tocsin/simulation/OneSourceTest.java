@@ -12,7 +12,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -5,7 +5,7 @@ import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
-import tocsin.problem.internal.Absence;
+import tocsin.problem.Absence;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.member.Member;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Delivery;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.ProblemKind;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.member.configuration.Configuration;

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.ProblemKind;
 import tocsin.simulation.SickMemberRun.Sickness;
 
 import java.io.IOException;

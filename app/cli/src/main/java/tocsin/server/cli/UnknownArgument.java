@@ -2,7 +2,7 @@ package tocsin.server.cli;
 
 import picocli.CommandLine.Model.CommandSpec;
 
-import tocsin.spelling.internal.Spelling;
+import tocsin.text.Spelling;
 
 import java.util.Collection;
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryUse;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,7 +10,7 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.config.web.Role;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package tocsin.server.http;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.io.FilterInputStream;
 import java.io.IOException;

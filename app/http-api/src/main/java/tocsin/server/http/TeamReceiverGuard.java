@@ -7,7 +7,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-import tocsin.tenant.internal.TenantHeader;
+import tocsin.labels.TenantHeader;
 
 /// Refuses the requests of teams' receivers, except to the inbox. They come from a member's
 /// address, which a network policy or `trusted_proxy` may trust. A header identifies them, because

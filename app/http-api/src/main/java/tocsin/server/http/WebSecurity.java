@@ -3,7 +3,7 @@ package tocsin.server.http;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package tocsin.server.member;
 
-import tocsin.config.Scopes;
+import tocsin.config.settings.Scopes;
 import tocsin.labels.Scope;
 import tocsin.quota.Limit;
 import tocsin.server.member.alerts.PipelinePart;

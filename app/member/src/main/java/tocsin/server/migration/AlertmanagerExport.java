@@ -1,7 +1,7 @@
 package tocsin.server.migration;
 
 import tocsin.alerts.AlertSchema;
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.labels.Fingerprint;
 import tocsin.mesh.Mesh;
 import tocsin.nflog.LogEntry;

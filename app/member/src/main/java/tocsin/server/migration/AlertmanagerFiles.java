@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

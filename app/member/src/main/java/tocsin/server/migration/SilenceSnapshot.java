@@ -1,6 +1,6 @@
 package tocsin.server.migration;
 
-import static tocsin.duration.internal.Instants.earlier;
+import static tocsin.duration.Instants.earlier;
 import static tocsin.server.migration.SnapshotWriter.message;
 import static tocsin.server.migration.SnapshotWriter.time;
 

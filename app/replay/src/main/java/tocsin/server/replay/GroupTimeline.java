@@ -1,16 +1,16 @@
 package tocsin.server.replay;
 
-import tocsin.config.internal.PerSource;
-import tocsin.config.internal.Sources;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.promql.internal.AttributedSeries;
-import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.AttributedSeries;
+import tocsin.promql.ExporterLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.internal.group.SourceGroups;
-import tocsin.rules.replay.internal.OpaqueSource;
-import tocsin.rules.replay.internal.RemoteSource;
+import tocsin.rules.group.SourceGroups;
+import tocsin.rules.replay.OpaqueSource;
+import tocsin.rules.replay.RemoteSource;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -17,8 +17,8 @@ import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.replay.internal.QuerySource;
-import tocsin.rules.replay.internal.RemoteSource;
+import tocsin.rules.replay.QuerySource;
+import tocsin.rules.replay.RemoteSource;
 
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package tocsin.server.replay;
 
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;

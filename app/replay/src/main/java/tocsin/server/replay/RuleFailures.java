@@ -2,7 +2,7 @@ package tocsin.server.replay;
 
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.rules.RuleGroupView;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.time.Instant;
 import java.util.ArrayList;

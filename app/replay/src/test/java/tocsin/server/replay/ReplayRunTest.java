@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Settings;
 import tocsin.history.EventStore;
 import tocsin.http.Destinations;
 import tocsin.http.Network;

@@ -3,7 +3,7 @@ package tocsin.server.adapters;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 import tocsin.server.api.alertmanager.BatchedList;
 import tocsin.server.api.tocsin.LoopCalls;
 

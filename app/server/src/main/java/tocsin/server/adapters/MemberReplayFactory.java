@@ -1,15 +1,15 @@
 package tocsin.server.adapters;
 
 import tocsin.alert.Alert;
-import tocsin.config.Storages;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.config.storages.internal.StorageSyntax;
+import tocsin.config.settings.Storages;
+import tocsin.config.storages.StorageSyntax;
 import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
-import tocsin.metering.internal.RequestMemory;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.ShiftOverride;
+import tocsin.metering.RequestMemory;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.ShiftOverride;
 import tocsin.outbox.OutboxTerms;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleFile;

@@ -1,6 +1,6 @@
 package tocsin.server.adapters;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.prometheus.MetadataSource;

@@ -3,9 +3,9 @@ package tocsin.server.adapters;
 import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.http.RequestScope;
 import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.otlp.OtlpJson;
 import tocsin.storage.otlp.OtlpOutcome;
 import tocsin.storage.otlp.OtlpReceiver;
-import tocsin.storage.otlp.internal.OtlpJson;
 
 import java.util.function.LongConsumer;
 

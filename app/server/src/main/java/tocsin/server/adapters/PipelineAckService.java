@@ -6,7 +6,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.outbox.Place;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
-import tocsin.receipt.internal.Replies;
+import tocsin.receipt.Replies;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.member.alerts.PipelinePart;

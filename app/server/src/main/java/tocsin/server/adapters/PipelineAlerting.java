@@ -6,7 +6,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.LabelOrder;
 import tocsin.labels.Labels;
-import tocsin.loop.internal.Slices;
+import tocsin.loop.Slices;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertStatus;

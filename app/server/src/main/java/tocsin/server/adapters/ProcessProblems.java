@@ -2,9 +2,9 @@ package tocsin.server.adapters;
 
 import tocsin.labels.Labels;
 import tocsin.loop.LoopThread;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.shadow.rules.RuleShadow;
 

@@ -6,7 +6,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-import tocsin.history.internal.RejectionRecorder;
+import tocsin.history.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 

@@ -1,7 +1,7 @@
 package tocsin.server.adapters;
 
 import tocsin.labels.Labels;
-import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.ScopedSource;
 import tocsin.promql.source.SourceException;
 import tocsin.server.api.prometheus.ExemplarSource;
 import tocsin.server.api.prometheus.Federation;
@@ -15,10 +15,10 @@ import tocsin.storage.head.Exemplars;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.match.ValueTest;
+import tocsin.storage.read.Exposition;
+import tocsin.storage.read.FederatedSample;
 import tocsin.storage.read.ReadRefusedException;
 import tocsin.storage.read.RemoteReadServer;
-import tocsin.storage.read.internal.Exposition;
-import tocsin.storage.read.internal.FederatedSample;
 
 import java.time.Duration;
 import java.time.InstantSource;

@@ -2,7 +2,7 @@ package tocsin.server.adapters;
 
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.server.api.prometheus.OtlpWrite;
 import tocsin.server.api.prometheus.RemoteWrite;
 import tocsin.server.api.prometheus.TsdbAdmin;

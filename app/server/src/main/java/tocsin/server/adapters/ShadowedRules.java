@@ -1,7 +1,7 @@
 package tocsin.server.adapters;
 
-import tocsin.config.Storages;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.Storages;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.maths.GoNumber;

@@ -1,9 +1,9 @@
 package tocsin.server.adapters;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.labels.Scope;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.OnCallConfig;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.reload.ConfigReader;

@@ -4,9 +4,9 @@ import com.google.common.primitives.Doubles;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Scope;
-import tocsin.layout.internal.Trend;
+import tocsin.layout.Trend;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.storages.ConfinableQueries;
 import tocsin.server.storages.ConsoleQueries;

@@ -1,6 +1,6 @@
 package tocsin.server.demo;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.flags.CommandLineReader.Request;
 import tocsin.server.flags.Options;

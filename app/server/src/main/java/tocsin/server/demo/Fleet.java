@@ -2,7 +2,7 @@ package tocsin.server.demo;
 
 import tocsin.labels.Labels;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.time.Duration;

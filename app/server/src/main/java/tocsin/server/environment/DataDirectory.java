@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.durable.NewerFormatException;
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.server.files.DataPrivacy;
 import tocsin.server.member.environment.StartException;
 

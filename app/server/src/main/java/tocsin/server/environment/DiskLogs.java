@@ -3,7 +3,7 @@ package tocsin.server.environment;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.durable.RecordLog;
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.files.RestoreMarker;
 import tocsin.server.lifecycle.Lifecycle;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.wire.KnownMembers;
 import tocsin.mesh.wire.KnownMembers.Member;

@@ -10,7 +10,7 @@ import tocsin.loop.EventLoop;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.mesh.ClusterClock;
-import tocsin.problem.internal.Detector;
+import tocsin.problem.Detector;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.Connection;

@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.config.EventOutput;
+import tocsin.config.alertmanager.EventOutput;
 import tocsin.history.Event;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;

@@ -3,8 +3,8 @@ package tocsin.server.events;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.EventOutput;
-import tocsin.config.EventOutput.Named;
+import tocsin.config.alertmanager.EventOutput;
+import tocsin.config.alertmanager.EventOutput.Named;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 

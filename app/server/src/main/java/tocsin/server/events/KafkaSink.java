@@ -8,7 +8,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.EventOutput;
+import tocsin.config.alertmanager.EventOutput;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.EventOutput;
+import tocsin.config.alertmanager.EventOutput;
 
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package tocsin.server.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import tocsin.config.EventOutput;
+import tocsin.config.alertmanager.EventOutput;
 import tocsin.http.HttpSender;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package tocsin.server.flags;
 
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.net.URI;
 

@@ -4,7 +4,7 @@ import picocli.CommandLine.Option;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -3,12 +3,12 @@ package tocsin.server.reload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.server.files.Verdict;
 import tocsin.server.flags.Options;
 import tocsin.server.http.WebSecurity;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.internal.SecretFile;
+import tocsin.config.SecretFile;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.files.Verdict;

@@ -2,12 +2,12 @@ package tocsin.server.reload;
 
 import static java.util.stream.Collectors.joining;
 
-import tocsin.config.Scopes;
+import tocsin.config.settings.Scopes;
+import tocsin.files.FileSnapshot;
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileSnapshot;
 import tocsin.labels.Scope;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;

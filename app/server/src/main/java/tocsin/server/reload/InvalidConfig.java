@@ -1,8 +1,8 @@
 package tocsin.server.reload;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,6 +1,6 @@
 package tocsin.server.reload;
 
-import tocsin.config.RuleFiles;
+import tocsin.config.rules.RuleFiles;
 import tocsin.files.TextFiles;
 import tocsin.history.DiskHistory;
 import tocsin.reason.Reason;

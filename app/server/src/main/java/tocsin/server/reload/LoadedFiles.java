@@ -1,6 +1,6 @@
 package tocsin.server.reload;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.explain.Cause;

@@ -4,11 +4,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-import tocsin.config.RuleFiles;
-import tocsin.config.RuleFiles.FileRead;
-import tocsin.config.internal.RuleVariables;
-import tocsin.files.internal.LastValidFiles;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.config.rules.RuleFiles;
+import tocsin.config.rules.RuleFiles.FileRead;
+import tocsin.config.rules.RuleVariables;
+import tocsin.files.LastValidFiles;
+import tocsin.metering.RequestMemory;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;

@@ -3,7 +3,7 @@ package tocsin.server.reload;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.server.environment.AlertmanagersPart;
 import tocsin.server.http.ControlPages;
 import tocsin.server.member.Member;

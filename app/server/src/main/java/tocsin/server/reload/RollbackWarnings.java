@@ -1,11 +1,11 @@
 package tocsin.server.reload;
 
-import tocsin.config.internal.OwnKeys;
+import tocsin.config.OwnKeys;
+import tocsin.files.LastValidFiles;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.LastValidFiles;
 import tocsin.labels.Quoting;
-import tocsin.oncall.internal.Reach;
-import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.oncall.Reach;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.server.member.configuration.Configuration;
 
 import java.io.IOException;

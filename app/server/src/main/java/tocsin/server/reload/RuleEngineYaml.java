@@ -4,7 +4,7 @@ import tocsin.alertmanagers.Alerting;
 import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Discovery;
 import tocsin.alertmanagers.Discovery.TargetGroup;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.duration.DurationText;
 import tocsin.labels.Quoting;
 import tocsin.relabel.RelabelRule;

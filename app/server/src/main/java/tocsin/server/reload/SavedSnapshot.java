@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.server.flags.Options;
 import tocsin.server.member.environment.StartException;
 

@@ -7,8 +7,8 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
-import tocsin.config.ShadowRules;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.ShadowRules;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;

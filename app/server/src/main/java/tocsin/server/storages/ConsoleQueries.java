@@ -1,13 +1,13 @@
 package tocsin.server.storages;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.duration.DurationText;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.http.RequestScope;
 import tocsin.server.ui.graph.Queries;
-import tocsin.storage.remote.internal.LogsQl;
+import tocsin.storage.remote.LogsQl;
 
 import java.util.List;
 import java.util.Map;

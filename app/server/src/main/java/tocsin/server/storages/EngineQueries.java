@@ -11,7 +11,7 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.histogram.HistogramText;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.api.prometheus.Numbers;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
+import tocsin.labels.TenantHeader;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoping;
+import tocsin.storage.remote.RemoteErrors;
 import tocsin.storage.remote.StorageUrls;
 import tocsin.storage.remote.Transport;
-import tocsin.storage.remote.internal.RemoteErrors;
-import tocsin.tenant.internal.TenantHeader;
 
 import java.io.IOException;
 import java.io.InputStream;

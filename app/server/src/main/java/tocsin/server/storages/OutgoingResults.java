@@ -4,23 +4,23 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.labels.TenantHeader;
 import tocsin.loop.LoopThread;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink;
-import tocsin.rules.internal.group.UnlabelledSink;
+import tocsin.rules.group.UnlabelledSink;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.member.environment.StartException;
 import tocsin.storage.remote.RemoteWriteMetrics;
 import tocsin.storage.remote.RemoteWriteSettings;
 import tocsin.storage.remote.RemoteWriteSink;
 import tocsin.storage.remote.Transport;
-import tocsin.tenant.internal.TenantHeader;
 
 import java.io.IOException;
 import java.nio.file.Files;

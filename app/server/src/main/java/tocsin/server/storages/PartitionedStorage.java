@@ -2,7 +2,7 @@ package tocsin.server.storages;
 
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.promql.internal.PartitionedSource;
+import tocsin.promql.PartitionedSource;
 import tocsin.promql.source.SeriesSource;
 
 import java.util.List;

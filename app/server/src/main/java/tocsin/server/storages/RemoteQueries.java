@@ -3,18 +3,18 @@ package tocsin.server.storages;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Scope;
+import tocsin.promql.ScopedSelectors;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.eval.QueryException;
-import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.parse.Parser;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.graph.QueryResult;
 import tocsin.server.ui.graph.QueryResult.Point;
 import tocsin.server.ui.graph.QueryResult.Series;
-import tocsin.storage.remote.internal.QueryRequest;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.RemoteErrors;
+import tocsin.storage.remote.QueryRequest;
+import tocsin.storage.remote.QueryResponse;
+import tocsin.storage.remote.RemoteErrors;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package tocsin.server.storages;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;

@@ -2,9 +2,9 @@ package tocsin.server.storages;
 
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.promql.ScopedSelectors;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
-import tocsin.promql.internal.ScopedSelectors;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 

@@ -8,14 +8,14 @@ import org.eclipse.jetty.io.ClientConnector;
 import org.eclipse.jetty.util.component.LifeCycle;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 
-import tocsin.config.TracingSettings;
+import tocsin.config.alertmanager.TracingSettings;
 import tocsin.http.Destinations;
 import tocsin.http.FileVersion;
 import tocsin.http.Network;
 import tocsin.http.Secret;
 import tocsin.http.Tls;
 import tocsin.http.TlsContexts;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.InetAddress;

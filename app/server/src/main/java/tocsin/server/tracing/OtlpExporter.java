@@ -8,7 +8,7 @@ import io.opentelemetry.sdk.trace.export.SpanExporter;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.TracingSettings;
+import tocsin.config.alertmanager.TracingSettings;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Network;

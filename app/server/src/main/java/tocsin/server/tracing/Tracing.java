@@ -24,7 +24,7 @@ import org.eclipse.jetty.server.Response;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
-import tocsin.config.TracingSettings;
+import tocsin.config.alertmanager.TracingSettings;
 import tocsin.history.Event;
 import tocsin.http.Network;
 import tocsin.labels.Fingerprint;

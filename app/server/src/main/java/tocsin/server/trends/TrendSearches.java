@@ -9,11 +9,11 @@ import org.slf4j.event.Level;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
-import tocsin.layout.internal.MessageProvider;
-import tocsin.layout.internal.Trend;
+import tocsin.layout.MessageProvider;
+import tocsin.layout.Trend;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
-import tocsin.ratelimit.internal.TokenBucket;
+import tocsin.quota.TokenBucket;
 
 import java.time.Duration;
 import java.time.Instant;

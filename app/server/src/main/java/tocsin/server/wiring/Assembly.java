@@ -4,11 +4,11 @@ import com.codahale.metrics.health.HealthCheckRegistry;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
-import tocsin.oncall.internal.Rosters;
+import tocsin.oncall.Rosters;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.MemberRuleStatus;
 import tocsin.server.adapters.ProcessProblems;

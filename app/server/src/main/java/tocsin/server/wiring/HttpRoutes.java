@@ -2,8 +2,8 @@ package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.Scopes;
-import tocsin.config.internal.OwnFilePrinter;
+import tocsin.config.OwnFilePrinter;
+import tocsin.config.settings.Scopes;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.memory.MemoryBudget;

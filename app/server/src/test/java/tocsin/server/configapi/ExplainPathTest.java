@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.labels.Labels;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 import tocsin.testkit.Await;
 
 import java.io.IOException;

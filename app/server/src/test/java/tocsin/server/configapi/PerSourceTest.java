@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import tocsin.labels.Labels;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.MainProcess;
 import tocsin.server.fixture.TestMember;
 

@@ -10,12 +10,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import picocli.CommandLine;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.config.storages.internal.StorageSyntax;
+import tocsin.config.settings.Settings;
+import tocsin.config.storages.StorageSyntax;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.config.EventOutput;
+import tocsin.config.alertmanager.EventOutput;
 import tocsin.http.Tls;
 
 import java.nio.ByteBuffer;

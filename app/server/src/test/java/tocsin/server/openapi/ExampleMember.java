@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.fixture.TestMember;
 import tocsin.testkit.Await;
 

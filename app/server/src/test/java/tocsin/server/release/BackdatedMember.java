@@ -8,12 +8,12 @@ import com.google.common.reflect.Reflection;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.http.Network;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
 import tocsin.mesh.ClusterClock;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.calendar.CalendarDownloads;
 import tocsin.server.environment.AlertmanagersPart;

@@ -1,6 +1,6 @@
 package tocsin.server.release;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.storage.codec.ProtoOut;
 
 import java.nio.file.Files;

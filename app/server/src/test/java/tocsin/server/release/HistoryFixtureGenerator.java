@@ -2,7 +2,7 @@ package tocsin.server.release;
 
 import static tocsin.server.release.FixtureProcess.history;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package tocsin.server.release;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.lifecycle.Lifecycle;
 import tocsin.server.wiring.Assembly;

@@ -18,8 +18,8 @@ import tocsin.alerts.AlertSchema;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 import tocsin.replica.FieldReader;
-import tocsin.rules.internal.replicated.LedgerEntry;
-import tocsin.rules.internal.replicated.LedgerSchema;
+import tocsin.rules.replicated.LedgerEntry;
+import tocsin.rules.replicated.LedgerSchema;
 import tocsin.server.release.DataFixture.BacklogSource;
 
 import java.io.IOException;

@@ -45,7 +45,7 @@ import tocsin.rules.AlertState;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupSchema;
 import tocsin.rules.RuleStateSchema;
-import tocsin.rules.internal.schedule.RuleMaps;
+import tocsin.rules.schedule.RuleMaps;
 import tocsin.server.environment.DataFormat;
 import tocsin.server.release.DataFixture.Source;
 import tocsin.silence.Silence;

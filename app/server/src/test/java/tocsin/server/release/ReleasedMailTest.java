@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 import tocsin.alert.Alert;
 import tocsin.notify.Notification;
-import tocsin.pipeline.internal.DeferredSchema;
+import tocsin.pipeline.DeferredSchema;
 import tocsin.testkit.Await;
 
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package tocsin.server.release;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.nio.file.Path;
 import java.time.Instant;

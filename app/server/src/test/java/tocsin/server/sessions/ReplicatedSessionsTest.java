@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 

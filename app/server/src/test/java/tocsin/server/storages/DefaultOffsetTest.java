@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.server.fixture.Installation;
 import tocsin.yaml.Problems;
 

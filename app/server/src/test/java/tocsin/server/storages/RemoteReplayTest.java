@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.cli.Cli;
 import tocsin.server.cli.command.Streams;
 import tocsin.server.fixture.Endpoint;

@@ -14,7 +14,7 @@ import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.Callback;
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.TracingSettings;
+import tocsin.config.alertmanager.TracingSettings;
 import tocsin.http.Cidr;
 import tocsin.http.Destinations;
 import tocsin.http.Network;

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.layout.internal.Trend;
+import tocsin.layout.Trend;
 
 import java.time.Duration;
 import java.time.Instant;

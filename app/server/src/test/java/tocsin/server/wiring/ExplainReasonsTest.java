@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.reason.Reason;
 import tocsin.server.fixture.TestMember;
 import tocsin.storage.codec.ProtoOut;

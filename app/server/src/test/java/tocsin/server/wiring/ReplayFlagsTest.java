@@ -13,7 +13,7 @@ import tocsin.labels.Labels;
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -20,7 +20,7 @@ import tocsin.labels.Labels;
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

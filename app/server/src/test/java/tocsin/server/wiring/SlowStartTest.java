@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.fixture.TestMember;
 import tocsin.server.flags.CommandLineReader;
 import tocsin.server.http.WebSecurity;

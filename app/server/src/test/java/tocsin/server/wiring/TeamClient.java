@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import tocsin.labels.Labels;
 import tocsin.server.fixture.Endpoint;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.net.URI;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.io.IOException;
 import java.net.InetAddress;

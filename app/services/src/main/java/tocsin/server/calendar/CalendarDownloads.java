@@ -1,11 +1,11 @@
 package tocsin.server.calendar;
 
-import tocsin.config.internal.CalendarFeed;
+import tocsin.config.settings.CalendarFeed;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
-import tocsin.oncall.internal.CalendarSchema.Content;
-import tocsin.oncall.internal.Calendars;
-import tocsin.oncall.internal.Schedule;
+import tocsin.oncall.CalendarSchema.Content;
+import tocsin.oncall.Calendars;
+import tocsin.oncall.Schedule;
 
 import java.io.IOException;
 import java.time.Duration;

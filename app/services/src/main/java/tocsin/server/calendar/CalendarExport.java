@@ -2,8 +2,8 @@ package tocsin.server.calendar;
 
 import net.fortuna.ical4j.util.Strings;
 
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Shift;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Shift;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

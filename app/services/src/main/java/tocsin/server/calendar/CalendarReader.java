@@ -1,8 +1,8 @@
 package tocsin.server.calendar;
 
 import tocsin.labels.Quoting;
-import tocsin.oncall.internal.CalendarEvent;
-import tocsin.oncall.internal.CalendarSchema.Content;
+import tocsin.oncall.CalendarEvent;
+import tocsin.oncall.CalendarSchema.Content;
 import tocsin.server.calendar.Component.Property;
 import tocsin.server.calendar.Rules.TooLargeException;
 

@@ -1,6 +1,6 @@
 package tocsin.server.configs;
 
-import tocsin.config.internal.RuleVariables;
+import tocsin.config.rules.RuleVariables;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;

@@ -1,8 +1,8 @@
 package tocsin.server.configs;
 
 import tocsin.duration.DurationText;
-import tocsin.duration.internal.FractionalDuration;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.duration.FractionalDuration;
+import tocsin.metering.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

@@ -3,7 +3,7 @@ package tocsin.server.configs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tocsin.memory.MemoryLimitException;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;

@@ -5,7 +5,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
-import tocsin.history.internal.Rejection;
+import tocsin.history.Rejection;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;

@@ -6,7 +6,7 @@ import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.StoredEvent;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;

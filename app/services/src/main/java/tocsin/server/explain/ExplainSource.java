@@ -7,7 +7,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
-import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.Heartbeats;
 import tocsin.pipeline.Explanation;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.RunningConfig;

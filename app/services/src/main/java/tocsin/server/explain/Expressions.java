@@ -3,7 +3,7 @@ package tocsin.server.explain;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;

@@ -6,7 +6,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.explain.path.Finding;
 import tocsin.server.explain.path.Stage;

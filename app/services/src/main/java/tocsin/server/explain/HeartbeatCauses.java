@@ -3,7 +3,7 @@ package tocsin.server.explain;
 import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.labels.Matcher;
-import tocsin.oncall.internal.Heartbeats;
+import tocsin.oncall.Heartbeats;
 import tocsin.reason.Reason;
 
 import java.util.Comparator;

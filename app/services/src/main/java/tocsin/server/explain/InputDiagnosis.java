@@ -1,7 +1,7 @@
 package tocsin.server.explain;
 
 import tocsin.duration.DurationText;
-import tocsin.history.internal.Rejection;
+import tocsin.history.Rejection;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
@@ -12,7 +12,7 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.time.Duration;
 import java.time.Instant;

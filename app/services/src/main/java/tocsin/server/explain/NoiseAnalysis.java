@@ -8,7 +8,7 @@ import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
 import tocsin.history.Occurrences;
 import tocsin.history.StoredEvent;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;

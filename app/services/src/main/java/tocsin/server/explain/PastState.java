@@ -6,12 +6,12 @@ import tocsin.duration.DurationText;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
-import tocsin.history.internal.Rejection;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.Rejection;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.pipeline.internal.SentSummary;
+import tocsin.pipeline.SentSummary;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
 

@@ -1,8 +1,8 @@
 package tocsin.server.explain;
 
 import tocsin.history.Event;
-import tocsin.history.internal.Rejection;
-import tocsin.history.internal.RejectionRecorder;
+import tocsin.history.Rejection;
+import tocsin.history.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.reason.Reason;

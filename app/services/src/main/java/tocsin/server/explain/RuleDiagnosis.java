@@ -19,7 +19,7 @@ import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleReport.State;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.explain.path.Finding;

@@ -1,10 +1,10 @@
 package tocsin.server.explain;
 
-import tocsin.config.internal.PerSource;
+import tocsin.config.settings.PerSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.promql.internal.ExporterLabels;
+import tocsin.promql.ExporterLabels;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;

@@ -3,7 +3,7 @@ package tocsin.server.explain;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 
 import java.util.List;

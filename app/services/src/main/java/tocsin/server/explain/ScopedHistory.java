@@ -4,7 +4,7 @@ import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;

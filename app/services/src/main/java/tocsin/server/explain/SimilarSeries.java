@@ -4,7 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.explain.path.SimilarNames;
 import tocsin.server.explain.path.Words;

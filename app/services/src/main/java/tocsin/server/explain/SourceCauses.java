@@ -1,15 +1,15 @@
 package tocsin.server.explain;
 
-import tocsin.config.internal.PerSource;
+import tocsin.config.settings.PerSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.SourceSeries;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.sources.SourceReport;
 
 import java.time.Instant;

@@ -3,7 +3,7 @@ package tocsin.server.files;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.PrivateFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;

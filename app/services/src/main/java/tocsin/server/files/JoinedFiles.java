@@ -1,17 +1,17 @@
 package tocsin.server.files;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
-import tocsin.config.Scopes;
-import tocsin.config.internal.SecretFile;
-import tocsin.config.internal.Settings;
-import tocsin.oncall.internal.DeadEnd;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Reach;
+import tocsin.config.SecretFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Scopes;
+import tocsin.config.settings.Settings;
+import tocsin.oncall.DeadEnd;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Reach;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.ConfiguredReach;
-import tocsin.pipeline.internal.problem.LastResort;
-import tocsin.problem.internal.ProblemSettings;
+import tocsin.problem.ProblemSettings;
+import tocsin.problem.detect.LastResort;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;

@@ -1,6 +1,6 @@
 package tocsin.server.files;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 

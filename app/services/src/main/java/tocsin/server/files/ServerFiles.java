@@ -1,11 +1,11 @@
 package tocsin.server.files;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.Storages;
-import tocsin.config.internal.PerSource;
-import tocsin.config.internal.SecretFile;
-import tocsin.config.internal.Settings;
-import tocsin.config.internal.TeamRoutesReader;
+import tocsin.config.SecretFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.alertmanager.TeamRoutesReader;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.Storages;
 import tocsin.notify.Receiver;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.TeamDocument;

@@ -1,7 +1,7 @@
 package tocsin.server.files;
 
-import tocsin.config.RuleFiles;
-import tocsin.config.Scopes;
+import tocsin.config.rules.RuleFiles;
+import tocsin.config.settings.Scopes;
 import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.server.teams.TeamDocument;

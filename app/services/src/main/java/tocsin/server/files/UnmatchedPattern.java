@@ -3,7 +3,7 @@ package tocsin.server.files;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Suppliers;
 
-import tocsin.config.RuleFiles;
+import tocsin.config.rules.RuleFiles;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;

@@ -2,14 +2,14 @@ package tocsin.server.files;
 
 import com.google.common.collect.Sets;
 
-import tocsin.config.Scopes;
-import tocsin.config.ShadowRules;
-import tocsin.config.Storages;
+import tocsin.config.settings.Scopes;
+import tocsin.config.settings.ShadowRules;
+import tocsin.config.settings.Storages;
 import tocsin.labels.Scope;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Reach;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;

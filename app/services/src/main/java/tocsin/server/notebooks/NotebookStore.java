@@ -4,7 +4,7 @@ import com.google.common.hash.Hashing;
 
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
-import tocsin.loop.internal.SerialWrites;
+import tocsin.loop.SerialWrites;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.replica.WriteResult;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import tocsin.http.HttpSender;
 import tocsin.labels.Labels;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 
 import java.io.IOException;
 import java.net.URI;

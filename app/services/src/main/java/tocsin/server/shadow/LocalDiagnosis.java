@@ -2,7 +2,7 @@ package tocsin.server.shadow;
 
 import tocsin.labels.Labels;
 import tocsin.notify.Integration;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;

@@ -7,6 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
+import tocsin.net.WebUrl;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
 import tocsin.notify.Delivery;
@@ -15,11 +16,10 @@ import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.replica.ReplicatedMap;
-import tocsin.url.WebUrl;
 
 import java.time.Duration;
 import java.time.Instant;

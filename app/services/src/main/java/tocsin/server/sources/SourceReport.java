@@ -1,6 +1,6 @@
 package tocsin.server.sources;
 
-import tocsin.config.internal.SourceProblem;
+import tocsin.config.settings.SourceProblem;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 

@@ -3,11 +3,11 @@ package tocsin.server.teams;
 import com.google.common.collect.Comparators;
 
 import tocsin.config.RoutingFragment;
-import tocsin.config.internal.RuleVariables;
-import tocsin.config.internal.TeamRoutesReader;
-import tocsin.config.internal.TeamRoutesReader.Read;
-import tocsin.metering.internal.RequestMemory;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.config.alertmanager.TeamRoutesReader;
+import tocsin.config.alertmanager.TeamRoutesReader.Read;
+import tocsin.config.rules.RuleVariables;
+import tocsin.metering.RequestMemory;
+import tocsin.oncall.OnCallConfig;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;

@@ -1,6 +1,6 @@
 package tocsin.server.teams;
 
-import tocsin.config.Scopes;
+import tocsin.config.settings.Scopes;
 import tocsin.labels.Scope;
 import tocsin.notify.Receiver;
 import tocsin.pipeline.PipelineConfig;

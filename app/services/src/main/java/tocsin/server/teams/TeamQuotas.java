@@ -5,8 +5,8 @@ import com.google.common.cache.CacheBuilder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.alert.internal.Severity;
-import tocsin.config.Scopes;
+import tocsin.alert.Severity;
+import tocsin.config.settings.Scopes;
 import tocsin.labels.Labels;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;

@@ -8,13 +8,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.oncall.internal.CalendarSchema;
-import tocsin.oncall.internal.CalendarSchema.Content;
-import tocsin.oncall.internal.Person;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Rotation;
-import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ScheduleProblem;
+import tocsin.oncall.CalendarSchema;
+import tocsin.oncall.CalendarSchema.Content;
+import tocsin.oncall.Person;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Rotation;
+import tocsin.oncall.Schedule;
+import tocsin.oncall.ScheduleProblem;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -6,8 +6,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;

@@ -7,10 +7,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.ListedProblem;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Absence;
+import tocsin.problem.ListedProblem;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 
 import java.net.http.HttpResponse;
 import java.time.Instant;

@@ -4,8 +4,8 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import tocsin.labels.MatcherParser;
 import tocsin.loop.LoopThread;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.Absence;
+import tocsin.problem.ListedProblem;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
-import tocsin.metering.internal.CpuShares;
+import tocsin.metering.CpuShares;
 import tocsin.promql.source.Patience;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.FloatHistogram;

@@ -3,10 +3,10 @@ package tocsin.promql.eval;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.promql.HiddenLabels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
-import tocsin.promql.internal.HiddenLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.window.RangeFunction;
 

@@ -6,7 +6,7 @@ import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.core.metrics.SummaryWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.promql.internal.DurationSummary;
+import tocsin.promql.DurationSummary;
 
 import java.util.function.LongSupplier;
 

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import tocsin.memory.MemoryLease;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.window.CondensedWindow;
+import tocsin.promql.window.Evaluation;
 import tocsin.promql.window.Window;
-import tocsin.promql.window.internal.CondensedWindow;
-import tocsin.promql.window.internal.Evaluation;
 
 import java.time.Duration;
 import java.util.HashMap;

@@ -3,9 +3,9 @@ package tocsin.promql.eval;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Labels;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
-import tocsin.promql.internal.SourceSeries;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;

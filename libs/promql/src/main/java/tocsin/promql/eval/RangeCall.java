@@ -4,10 +4,10 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.SampleBuffer;
+import tocsin.promql.window.CondensedWindow;
+import tocsin.promql.window.Evaluation;
 import tocsin.promql.window.RangeFunction;
 import tocsin.promql.window.Window;
-import tocsin.promql.window.internal.CondensedWindow;
-import tocsin.promql.window.internal.Evaluation;
 
 /// A range function. Each series is read once, and a window slides over its samples. A rule keeps
 /// its long windows between evaluations instead.

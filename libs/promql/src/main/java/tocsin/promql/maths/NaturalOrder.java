@@ -6,6 +6,6 @@ public final class NaturalOrder {
 
     /// Compares two texts.
     public static int compare(String a, String b) {
-        return tocsin.labels.internal.NaturalOrder.compare(a, b);
+        return tocsin.labels.NaturalOrder.compare(a, b);
     }
 }

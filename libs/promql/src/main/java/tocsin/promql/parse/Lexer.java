@@ -3,7 +3,7 @@ package tocsin.promql.parse;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Quoting;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Token.Kind;

@@ -1,7 +1,7 @@
 package tocsin.promql.parse;
 
 import tocsin.labels.Matcher;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Expr.Cardinality;

@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
 
 import tocsin.labels.Labels;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.promql.MemorySource.Value;
 
 import java.io.ByteArrayOutputStream;

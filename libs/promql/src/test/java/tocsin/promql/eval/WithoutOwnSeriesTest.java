@@ -8,7 +8,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.promql.MemorySource;
-import tocsin.promql.internal.WithoutOwnSeries;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.gotemplate.parse.Token.Kind;
 import tocsin.gotemplate.value.Quotes;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package tocsin.gotemplate.value;
 
-import tocsin.quoting.internal.GoQuoter;
+import tocsin.text.GoQuoter;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.storage.codec.CorruptDataException;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.internal.SeriesProto;
+import tocsin.storage.codec.SeriesProto;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package tocsin.jepsen.oracle;
 
 import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.nio.file.Files;

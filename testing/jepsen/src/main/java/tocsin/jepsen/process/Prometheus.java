@@ -1,6 +1,6 @@
 package tocsin.jepsen.process;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -11,7 +11,7 @@ import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.storage.codec.ProtoOut;
 
 import java.io.ByteArrayOutputStream;

@@ -18,7 +18,7 @@ import tocsin.jepsen.process.Member;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.Waiting;
 import tocsin.jepsen.process.WebhookSink;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.jepsen.process.Commands;
 import tocsin.server.cli.Cli;
 import tocsin.server.flags.CommandLineReader;

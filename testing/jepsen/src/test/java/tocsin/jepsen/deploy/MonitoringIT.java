@@ -16,7 +16,7 @@ import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Launcher;
 import tocsin.jepsen.process.Waiting;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.net.URI;

@@ -15,7 +15,7 @@ import tocsin.jepsen.process.Commands;
 import tocsin.jepsen.process.Daemon;
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.version.Version;
 
 import java.net.URI;

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import tocsin.jepsen.admission.Jvms;
 import tocsin.jepsen.process.Commands;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package tocsin.server.cli.backup;
 
-import tocsin.files.internal.FileErrors;
+import tocsin.files.FileErrors;
 import tocsin.server.cli.command.CommandException;
 
 import java.io.EOFException;

@@ -8,7 +8,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import tocsin.files.internal.FileErrors;
+import tocsin.files.FileErrors;
 import tocsin.server.cli.backup.ArchiveFolder.SamplesIn;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;

@@ -4,8 +4,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.files.internal.FileErrors;
-import tocsin.files.internal.PrivateFiles;
+import tocsin.files.FileErrors;
+import tocsin.files.PrivateFiles;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.configs.HistorySchema;

@@ -2,16 +2,16 @@ package tocsin.server.cli.command;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.Network;
 import tocsin.http.Redaction;
-import tocsin.storage.remote.internal.QueryRequest;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
+import tocsin.storage.remote.QueryRequest;
+import tocsin.storage.remote.QueryResponse;
 import tocsin.version.Version;
 
 import java.io.EOFException;

@@ -7,7 +7,7 @@ import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.http.HttpSettings.Authorization;
 import tocsin.http.Secret;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;

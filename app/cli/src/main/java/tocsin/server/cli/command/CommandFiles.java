@@ -1,7 +1,7 @@
 package tocsin.server.cli.command;
 
+import tocsin.files.FileErrors;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileErrors;
 
 import java.io.IOException;
 import java.io.InputStream;

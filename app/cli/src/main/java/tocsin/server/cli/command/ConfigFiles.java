@@ -1,12 +1,12 @@
 package tocsin.server.cli.command;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.RuleFiles;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.rules.RuleFiles;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.config.storages.internal.StorageSyntax;
+import tocsin.config.settings.Settings;
+import tocsin.config.storages.StorageSyntax;
+import tocsin.files.FileErrors;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileErrors;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;

@@ -2,7 +2,7 @@ package tocsin.server.cli.command;
 
 import picocli.CommandLine.Option;
 
-import tocsin.config.internal.RuleVariables;
+import tocsin.config.rules.RuleVariables;
 
 import java.nio.file.Path;
 import java.util.Optional;

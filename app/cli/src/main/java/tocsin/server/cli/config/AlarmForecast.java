@@ -2,15 +2,15 @@ package tocsin.server.cli.config;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.outbox.Place;
-import tocsin.pipeline.internal.problem.AlarmRouter;
-import tocsin.pipeline.internal.problem.Audience;
-import tocsin.pipeline.internal.problem.RouteFacts;
-import tocsin.problem.internal.AlarmLabels;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
-import tocsin.problem.internal.ProblemSettings;
+import tocsin.problem.AlarmLabels;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
+import tocsin.problem.ProblemSettings;
+import tocsin.problem.detect.AlarmRouter;
+import tocsin.problem.detect.Audience;
+import tocsin.problem.detect.RouteFacts;
 import tocsin.routing.Route;
 import tocsin.server.files.JoinedFiles;
 

@@ -8,8 +8,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.Scopes;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Scopes;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.WebConfig;
 import tocsin.server.cli.command.CommandException;

@@ -6,10 +6,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
-import tocsin.config.internal.Settings;
-import tocsin.config.internal.TeamRoutesReader;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.alertmanager.TeamRoutesReader;
+import tocsin.config.settings.Settings;
 import tocsin.labels.Scope;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;

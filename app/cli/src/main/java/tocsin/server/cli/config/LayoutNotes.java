@@ -1,11 +1,11 @@
 package tocsin.server.cli.config;
 
 import tocsin.labels.Quoting;
-import tocsin.layout.internal.Layout;
-import tocsin.layout.internal.MessageProvider;
+import tocsin.layout.Layout;
+import tocsin.layout.MessageProvider;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
-import tocsin.problem.internal.Problem;
+import tocsin.problem.Problem;
 
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import picocli.CommandLine.Option;
 
-import tocsin.config.AlertmanagerFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.routing.Route;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;

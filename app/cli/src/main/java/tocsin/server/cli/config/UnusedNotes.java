@@ -2,11 +2,11 @@ package tocsin.server.cli.config;
 
 import static tocsin.labels.Quoting.quote;
 
-import tocsin.config.internal.SecretFile;
-import tocsin.config.internal.TeamRoutesReader;
-import tocsin.oncall.internal.Reach;
-import tocsin.oncall.internal.Schedule;
-import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.config.SecretFile;
+import tocsin.config.alertmanager.TeamRoutesReader;
+import tocsin.oncall.Reach;
+import tocsin.oncall.Schedule;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.routing.Route;
 import tocsin.server.files.JoinedFiles;
 import tocsin.yaml.Fields;

@@ -1,8 +1,8 @@
 package tocsin.server.cli.configs;
 
-import tocsin.config.internal.RuleVariables;
+import tocsin.config.rules.RuleVariables;
+import tocsin.files.FileErrors;
 import tocsin.files.TextFiles;
-import tocsin.files.internal.FileErrors;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;

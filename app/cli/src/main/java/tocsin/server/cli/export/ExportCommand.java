@@ -5,7 +5,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 import tocsin.duration.DurationText;
-import tocsin.files.internal.FileErrors;
+import tocsin.files.FileErrors;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 

@@ -11,7 +11,7 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.output.Json;
-import tocsin.storage.remote.internal.QueryResponse;
+import tocsin.storage.remote.QueryResponse;
 
 import java.math.BigDecimal;
 import java.time.DateTimeException;

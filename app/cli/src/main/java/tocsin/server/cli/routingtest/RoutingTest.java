@@ -15,7 +15,7 @@ import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.GroupView;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.problem.Audience;
+import tocsin.problem.detect.Audience;
 import tocsin.rules.unittest.Failure;
 import tocsin.rules.unittest.RuleTestFile.GroupCheck;
 import tocsin.rules.unittest.RuleTestFile.InputAlert;

@@ -2,8 +2,8 @@ package tocsin.server.cli.routingtest;
 
 import tocsin.labels.Quoting;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Schedule;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Schedule;
 import tocsin.rules.unittest.RuleTestFile.Test;
 import tocsin.server.files.JoinedFiles;
 

@@ -7,9 +7,9 @@ import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
 import tocsin.promql.eval.Result;
-import tocsin.receipt.internal.FollowUp;
-import tocsin.receipt.internal.Receipt;
-import tocsin.receipt.internal.Ticket;
+import tocsin.receipt.FollowUp;
+import tocsin.receipt.Receipt;
+import tocsin.receipt.Ticket;
 import tocsin.server.cli.routingtest.Scenario.Outage;
 import tocsin.server.replay.VirtualPipeline;
 

@@ -1,6 +1,6 @@
 package tocsin.server.cli.routingtest;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.loop.VirtualLoop;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.parse.ParserOptions;

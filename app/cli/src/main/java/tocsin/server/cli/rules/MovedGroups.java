@@ -1,6 +1,6 @@
 package tocsin.server.cli.rules;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.rules.RuleGroupSpec;
 
 import java.util.ArrayDeque;

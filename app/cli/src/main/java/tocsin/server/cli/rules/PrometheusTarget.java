@@ -9,10 +9,10 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.rulecheck.CheckTarget;
-import tocsin.storage.remote.internal.QueryRequest;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.QueryResponse.Point;
-import tocsin.storage.remote.internal.QueryResponse.Series;
+import tocsin.storage.remote.QueryRequest;
+import tocsin.storage.remote.QueryResponse;
+import tocsin.storage.remote.QueryResponse.Point;
+import tocsin.storage.remote.QueryResponse.Series;
 
 import java.io.IOException;
 import java.time.Instant;

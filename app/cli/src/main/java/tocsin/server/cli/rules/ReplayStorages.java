@@ -1,18 +1,18 @@
 package tocsin.server.cli.rules;
 
-import tocsin.config.Storages;
-import tocsin.config.Storages.Source;
-import tocsin.config.storages.internal.PlainRules;
+import tocsin.config.settings.Storages;
+import tocsin.config.settings.Storages.Source;
+import tocsin.config.storages.PlainRules;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryPool;
-import tocsin.promql.internal.WithoutOwnSeries;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.replay.internal.OpaqueSource;
-import tocsin.rules.replay.internal.RemoteSource;
+import tocsin.rules.replay.OpaqueSource;
+import tocsin.rules.replay.RemoteSource;
 import tocsin.server.rulecheck.CheckTarget;
 import tocsin.server.rulecheck.OpaqueTarget;
 import tocsin.storage.read.RemoteReadSource;

@@ -2,8 +2,8 @@ package tocsin.server.cli.rules;
 
 import tocsin.http.HttpSender;
 import tocsin.memory.MemoryLimitException;
+import tocsin.storage.remote.RemoteErrors;
 import tocsin.storage.remote.Transport;
-import tocsin.storage.remote.internal.RemoteErrors;
 
 import java.io.IOException;
 import java.net.URI;

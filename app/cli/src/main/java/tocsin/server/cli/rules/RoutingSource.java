@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.config.AlertmanagerFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.oncall.OnCallConfig;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.pipeline.internal.ConfiguredReach;
 import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
 import tocsin.server.cli.command.ConfigFiles;

@@ -1,6 +1,6 @@
 package tocsin.server.cli.rules;
 
-import tocsin.config.internal.RuleVariables;
+import tocsin.config.rules.RuleVariables;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;

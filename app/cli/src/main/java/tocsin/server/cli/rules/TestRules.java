@@ -8,8 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.config.internal.RuleVariables;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.config.rules.RuleVariables;
 import tocsin.labels.Patterns;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.RuleFile;
@@ -180,7 +180,7 @@ public final class TestRules implements Callable<Integer> {
         var groups = new ArrayList<RuleGroupSpec>();
         for (String glob : tests.ruleFiles()) {
             var found =
-                    tocsin.config.RuleFiles.find(
+                    tocsin.config.rules.RuleFiles.find(
                             List.of(folder.resolve(glob).normalize().toString()), problems);
             if (found.isEmpty()) {
                 globals.streams()

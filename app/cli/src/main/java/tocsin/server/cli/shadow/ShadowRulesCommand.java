@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.TocsinApi;

@@ -8,9 +8,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
+import tocsin.labels.Contradictions;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.labels.internal.Contradictions;
 import tocsin.server.cli.command.AlertmanagerApi;
 import tocsin.server.cli.command.Arguments;
 import tocsin.server.cli.command.CommandException;

@@ -8,8 +8,8 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.block.BlockNames;
 import tocsin.storage.block.SeriesBlock;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.storage.remote.internal.QueryResponse.Point;
+import tocsin.storage.remote.QueryResponse;
+import tocsin.storage.remote.QueryResponse.Point;
 
 import java.io.IOException;
 import java.nio.file.Files;

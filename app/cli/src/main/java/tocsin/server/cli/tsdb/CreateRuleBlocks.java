@@ -5,7 +5,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-import tocsin.config.internal.RuleVariables;
+import tocsin.config.rules.RuleVariables;
 import tocsin.duration.DurationText;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.parse.Parser;
@@ -21,8 +21,8 @@ import tocsin.server.cli.command.RuleVariablesOption;
 import tocsin.server.cli.query.PromQuery;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.cli.rules.RuleSyntax;
-import tocsin.storage.remote.internal.QueryRequest;
-import tocsin.storage.remote.internal.QueryResponse;
+import tocsin.storage.remote.QueryRequest;
+import tocsin.storage.remote.QueryResponse;
 import tocsin.yaml.Problems;
 
 import java.io.IOException;

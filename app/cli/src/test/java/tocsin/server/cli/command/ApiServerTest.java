@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import tocsin.http.TestCertificate;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.cli.CliRun;
 
 import java.io.IOException;

@@ -21,9 +21,9 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleMetrics;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.SampleSink.Sample;
-import tocsin.rules.internal.schedule.RuleBench;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
+import tocsin.rules.schedule.RuleBench;
 import tocsin.yaml.Problems;
 
 import java.io.File;

@@ -13,7 +13,7 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.server.configs.ConfigException;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.configs.Content;

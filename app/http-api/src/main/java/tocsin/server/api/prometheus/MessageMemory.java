@@ -7,7 +7,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.server.http.BoundedInput;
 
 import java.io.ByteArrayOutputStream;

@@ -8,7 +8,7 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.duration.DurationText;
 import tocsin.labels.Scope;
-import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.ScopedSource;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;

@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
 
 import tocsin.config.web.Role;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.RequiresRole;

@@ -15,7 +15,7 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
-import tocsin.promql.internal.ScopedSource;
+import tocsin.promql.ScopedSource;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;

@@ -4,7 +4,7 @@ import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.server.api.tocsin.OutboxService;

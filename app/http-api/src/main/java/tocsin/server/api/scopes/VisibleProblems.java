@@ -3,10 +3,10 @@ package tocsin.server.api.scopes;
 import com.google.common.base.Suppliers;
 
 import tocsin.labels.Scope;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.ListedProblem;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Absence;
+import tocsin.problem.ListedProblem;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.ProblemService;
 

@@ -7,8 +7,8 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.mesh.MeshView;
+import tocsin.mesh.Reachability;
 import tocsin.mesh.UnreachablePeer;
-import tocsin.mesh.internal.Reachability;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.http.JsonAnswer;

@@ -4,7 +4,7 @@ import com.google.common.collect.Lists;
 
 import tocsin.alert.Alert;
 import tocsin.history.Event;
-import tocsin.history.internal.Rejection;
+import tocsin.history.Rejection;
 import tocsin.pipeline.Explanation;
 import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.Cause;

@@ -1,10 +1,10 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.config.web.Role;
-import tocsin.oncall.internal.Heartbeat;
-import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.Token;
+import tocsin.oncall.Heartbeat;
+import tocsin.oncall.Heartbeats;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.Token;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RouteTokens;
 

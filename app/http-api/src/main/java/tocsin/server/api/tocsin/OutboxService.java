@@ -1,12 +1,12 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.integration.WordingException;
-import tocsin.layout.internal.Preview;
+import tocsin.layout.Preview;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.outbox.Letter;
 import tocsin.outbox.Letters;
 import tocsin.outbox.Place;

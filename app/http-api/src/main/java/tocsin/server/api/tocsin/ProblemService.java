@@ -1,7 +1,7 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.labels.Scope;
-import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.ListedProblem;
 
 import java.util.List;
 import java.util.Optional;

@@ -9,8 +9,8 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Quoting;
-import tocsin.problem.internal.ListedProblem;
-import tocsin.problem.internal.Problem;
+import tocsin.problem.ListedProblem;
+import tocsin.problem.Problem;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;

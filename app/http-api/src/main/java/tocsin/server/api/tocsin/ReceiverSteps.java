@@ -1,8 +1,8 @@
 package tocsin.server.api.tocsin;
 
 import tocsin.duration.DurationText;
-import tocsin.oncall.internal.Page;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Page;
+import tocsin.oncall.Reach;
 import tocsin.server.responses.StepsResponse;
 
 import java.time.Duration;

@@ -17,10 +17,10 @@ import jakarta.ws.rs.core.Response;
 
 import tocsin.labels.Quoting;
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.Shift;
-import tocsin.oncall.internal.ShiftOverride;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.Shift;
+import tocsin.oncall.ShiftOverride;
 import tocsin.server.calendar.CalendarExport;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;

@@ -6,7 +6,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
 
-import tocsin.config.internal.SourceProblem;
+import tocsin.config.settings.SourceProblem;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;

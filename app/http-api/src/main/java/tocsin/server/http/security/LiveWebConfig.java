@@ -12,7 +12,7 @@ import tocsin.config.web.ServerTls;
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.config.web.WebConfigFile.BadFileException;
-import tocsin.files.internal.FileSnapshot;
+import tocsin.files.FileSnapshot;
 import tocsin.http.FileVersion;
 import tocsin.server.http.EndedSessions;
 import tocsin.server.http.RouteTokens;

@@ -1,7 +1,7 @@
 package tocsin.server.http.security;
 
 import tocsin.config.web.WebConfig.RateLimit;
-import tocsin.ratelimit.internal.TokenBucket;
+import tocsin.quota.TokenBucket;
 
 import java.time.Instant;
 import java.util.concurrent.locks.ReentrantLock;

@@ -9,7 +9,7 @@ import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.net.InetAddress;
 import java.net.Socket;

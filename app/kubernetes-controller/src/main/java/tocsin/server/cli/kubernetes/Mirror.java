@@ -1,6 +1,6 @@
 package tocsin.server.cli.kubernetes;
 
-import tocsin.files.internal.FileErrors;
+import tocsin.files.FileErrors;
 import tocsin.server.cli.kubernetes.Listing.Selection;
 import tocsin.server.kubernetes.ObjectDirectory;
 import tocsin.server.kubernetes.ObjectDirectory.Snapshot;

@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.Scopes;
-import tocsin.config.internal.TeamRoutesReader;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.alertmanager.TeamRoutesReader;
+import tocsin.config.settings.Scopes;
 import tocsin.labels.Labels;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.routing.Route;

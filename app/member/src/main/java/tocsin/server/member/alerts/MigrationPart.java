@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;

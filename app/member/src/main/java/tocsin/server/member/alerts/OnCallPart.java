@@ -1,14 +1,14 @@
 package tocsin.server.member.alerts;
 
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.Calendars;
-import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.Notices;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.OnCallMetrics;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.ScheduleNotices;
-import tocsin.problem.internal.Problem;
+import tocsin.oncall.Calendars;
+import tocsin.oncall.Heartbeats;
+import tocsin.oncall.Notices;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.OnCallMetrics;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.ScheduleNotices;
+import tocsin.problem.Problem;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.Work;

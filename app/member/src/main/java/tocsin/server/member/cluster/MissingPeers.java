@@ -1,7 +1,7 @@
 package tocsin.server.member.cluster;
 
 import tocsin.mesh.Links;
-import tocsin.mesh.internal.Reachability;
+import tocsin.mesh.Reachability;
 
 /// Counts the peers that a member lacks, so that its banner and its metrics agree.
 public record MissingPeers(Links links) {

@@ -1,11 +1,11 @@
 package tocsin.server.member.configuration;
 
-import tocsin.config.AlertmanagerFile;
 import tocsin.config.RoutingFragment;
-import tocsin.config.Scopes;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.oncall.internal.OnCallConfig;
+import tocsin.config.settings.Scopes;
+import tocsin.config.settings.Settings;
+import tocsin.oncall.OnCallConfig;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleGroupSpec;

@@ -2,11 +2,11 @@ package tocsin.server.member.configuration;
 
 import com.google.common.hash.Hashing;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.Settings;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Reach;
-import tocsin.pipeline.internal.ConfiguredReach;
+import tocsin.config.alertmanager.AlertmanagerFile;
+import tocsin.config.settings.Settings;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Reach;
+import tocsin.pipeline.ConfiguredReach;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.teams.TeamConfigs;

@@ -1,6 +1,6 @@
 package tocsin.server.member.configuration;
 
-import tocsin.config.variables.internal.LabelVariables;
+import tocsin.config.variables.LabelVariables;
 import tocsin.loop.EventLoop;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;

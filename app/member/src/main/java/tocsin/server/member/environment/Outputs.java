@@ -2,10 +2,10 @@ package tocsin.server.member.environment;
 
 import tocsin.alert.Alert;
 import tocsin.cluster.PeerChannel;
-import tocsin.config.AlertmanagerFile;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.history.History;
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.Calendars;
+import tocsin.oncall.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.AlertSink;

@@ -1,9 +1,9 @@
 package tocsin.server.member.problems;
 
 import tocsin.loop.EventLoop;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 
 import java.time.Duration;
 import java.time.Instant;

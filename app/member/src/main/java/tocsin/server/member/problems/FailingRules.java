@@ -1,14 +1,14 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.Problem.State;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.Problem.State;
+import tocsin.problem.ProblemKind;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleHealth;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.rules.RulesPart;
 

@@ -2,12 +2,12 @@ package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
 import tocsin.mesh.Links;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.Absences;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.Problem.State;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Absence;
+import tocsin.problem.Absences;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.Problem.State;
+import tocsin.problem.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
 
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.Problem.State;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.Problem.State;
+import tocsin.problem.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.health.MemberHealth;
 

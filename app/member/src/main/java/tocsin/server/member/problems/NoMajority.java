@@ -4,10 +4,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.ClusterView;
-import tocsin.duration.internal.Instants;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.duration.Instants;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
 
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package tocsin.server.member.problems;
 
 import tocsin.loop.EventLoop;
-import tocsin.pipeline.internal.problem.AlarmOutlet;
-import tocsin.pipeline.internal.problem.ProblemMonitor;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.Absences;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Detectors;
-import tocsin.problem.internal.ListedProblem;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
-import tocsin.problem.internal.ProblemSettings;
+import tocsin.problem.Absence;
+import tocsin.problem.Absences;
+import tocsin.problem.Detector;
+import tocsin.problem.Detectors;
+import tocsin.problem.ListedProblem;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
+import tocsin.problem.ProblemSettings;
+import tocsin.problem.detect.AlarmOutlet;
+import tocsin.problem.detect.ProblemMonitor;
 import tocsin.rules.AlertSink;
 import tocsin.server.member.alerts.OnCallPart;
 import tocsin.server.member.alerts.PipelinePart;

@@ -1,12 +1,12 @@
 package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.Absences;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Detectors;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Absence;
+import tocsin.problem.Absences;
+import tocsin.problem.Detector;
+import tocsin.problem.Detectors;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.server.member.configuration.ActiveConfiguration;
 
 import java.time.Instant;

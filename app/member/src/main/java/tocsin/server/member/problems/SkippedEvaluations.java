@@ -1,7 +1,7 @@
 package tocsin.server.member.problems;
 
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSettings;

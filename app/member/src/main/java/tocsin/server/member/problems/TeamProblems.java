@@ -2,10 +2,10 @@ package tocsin.server.member.problems;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.Problem.State;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.Problem.State;
+import tocsin.problem.ProblemKind;
 import tocsin.quota.Limit;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;

@@ -1,7 +1,7 @@
 package tocsin.server.member.rules;
 
-import tocsin.config.Storages;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.Storages;
 import tocsin.rules.RuleGroupSpec;
 
 import java.time.Duration;

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
-import tocsin.config.internal.AlertRelabeling;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.AlertRelabeling;
+import tocsin.config.settings.Settings;
 import tocsin.rules.AlertSink;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.environment.Outputs;

@@ -1,15 +1,15 @@
 package tocsin.server.member.rules;
 
-import tocsin.config.Storages;
+import tocsin.config.settings.Storages;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.metering.internal.RequestMemory;
-import tocsin.problem.internal.Detector;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.Problem.State;
-import tocsin.problem.internal.ProblemKind;
+import tocsin.metering.RequestMemory;
+import tocsin.problem.Detector;
+import tocsin.problem.Problem;
+import tocsin.problem.Problem.State;
+import tocsin.problem.ProblemKind;
 import tocsin.promql.ast.Expr;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;

@@ -1,6 +1,6 @@
 package tocsin.server.member.samples;
 
-import tocsin.config.Otlp;
+import tocsin.config.settings.Otlp;
 import tocsin.storage.otlp.OtlpTranslation;
 
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package tocsin.server.member.samples;
 
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.ast.Expr;

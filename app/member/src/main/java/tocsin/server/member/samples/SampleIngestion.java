@@ -6,7 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.cluster.PeerChannel;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
 import tocsin.history.History;
 import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;

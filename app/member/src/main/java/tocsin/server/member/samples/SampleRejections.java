@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.history.Event;
-import tocsin.history.internal.RejectionRecorder;
+import tocsin.history.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;

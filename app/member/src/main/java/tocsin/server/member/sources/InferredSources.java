@@ -1,9 +1,9 @@
 package tocsin.server.member.sources;
 
-import tocsin.config.internal.Sources;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
-import tocsin.promql.internal.ConstantLabelFinder;
-import tocsin.promql.internal.WithoutOwnSeries;
+import tocsin.promql.ConstantLabelFinder;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;

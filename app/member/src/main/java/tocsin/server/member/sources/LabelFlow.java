@@ -2,12 +2,12 @@ package tocsin.server.member.sources;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
-import tocsin.promql.internal.WithoutOwnSeries;
 import tocsin.promql.source.SourceException;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.Expressions;
 
 import java.util.ArrayList;

@@ -1,14 +1,14 @@
 package tocsin.server.member.sources;
 
-import tocsin.config.Storages;
-import tocsin.config.internal.PerSource;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.Absences;
-import tocsin.problem.internal.Problem;
-import tocsin.problem.internal.ProblemKind;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.problem.Absence;
+import tocsin.problem.Absences;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;

@@ -1,8 +1,8 @@
 package tocsin.server.member.sources;
 
 import tocsin.labels.Labels;
-import tocsin.promql.internal.ExporterLabels;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.ExporterLabels;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;

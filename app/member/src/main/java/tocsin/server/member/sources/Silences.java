@@ -1,8 +1,8 @@
 package tocsin.server.member.sources;
 
-import tocsin.config.internal.Sources;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
-import tocsin.rules.internal.group.SourceDirectory.Silence;
+import tocsin.rules.group.SourceDirectory.Silence;
 import tocsin.server.member.sources.SourceMonitor.Status;
 import tocsin.server.sources.SourceReport.State;
 

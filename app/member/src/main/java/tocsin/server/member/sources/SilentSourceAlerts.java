@@ -5,10 +5,10 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.problem.internal.Absence;
-import tocsin.problem.internal.AlarmLabels;
-import tocsin.problem.internal.ProblemKind;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.problem.Absence;
+import tocsin.problem.AlarmLabels;
+import tocsin.problem.ProblemKind;
+import tocsin.promql.SourceSeries;
 import tocsin.rules.AlertSink;
 import tocsin.server.sources.SourceReport;
 

@@ -2,12 +2,12 @@ package tocsin.server.member.sources;
 
 import com.google.re2j.Pattern;
 
-import tocsin.config.internal.Sources;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.SourceSeries;
-import tocsin.promql.internal.WithoutOwnSeries;
+import tocsin.promql.SourceSeries;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;

@@ -3,7 +3,7 @@ package tocsin.server.member.sources;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.internal.SourceProblem;
+import tocsin.config.settings.SourceProblem;
 import tocsin.server.sources.SourceReport;
 import tocsin.server.sources.SourceReport.Source;
 

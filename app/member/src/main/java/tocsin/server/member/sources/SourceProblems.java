@@ -3,10 +3,10 @@ package tocsin.server.member.sources;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.internal.PerSource;
-import tocsin.config.internal.SourceProblem;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.SourceProblem;
 import tocsin.labels.Labels;
-import tocsin.promql.internal.WithoutOwnSeries;
+import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;

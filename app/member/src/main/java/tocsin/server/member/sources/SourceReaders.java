@@ -1,11 +1,11 @@
 package tocsin.server.member.sources;
 
-import tocsin.config.Storages;
-import tocsin.config.internal.PerSource;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.ExporterLabels;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.ExporterLabels;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;

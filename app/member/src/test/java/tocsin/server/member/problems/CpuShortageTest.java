@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.loop.EventLoop;
 import tocsin.loop.VirtualLoop;
-import tocsin.problem.internal.Problem;
+import tocsin.problem.Problem;
 
 import java.time.Duration;
 import java.time.Instant;

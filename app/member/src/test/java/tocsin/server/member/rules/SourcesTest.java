@@ -6,21 +6,21 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.internal.Settings;
-import tocsin.config.internal.Sources;
 import tocsin.config.rules.RuleTemplates;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.promql.AttributedSeries;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.internal.AttributedSeries;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.TemplateExpander;
-import tocsin.rules.internal.group.SourceDirectory;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceDirectory;
+import tocsin.rules.group.SourceGroups;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.rules.promql.PromqlExpressions;
 import tocsin.yaml.Problems;

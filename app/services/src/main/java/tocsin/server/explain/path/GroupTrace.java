@@ -3,7 +3,7 @@ package tocsin.server.explain.path;
 import static tocsin.duration.DurationText.format;
 
 import tocsin.labels.Labels;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.AlarmLabels;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;
 

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.joining;
 
 import tocsin.alert.Alert;
 import tocsin.alerts.Tracked;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.inhibit.Cycle;
 import tocsin.inhibit.InhibitRule;
 import tocsin.inhibit.Inhibitor;

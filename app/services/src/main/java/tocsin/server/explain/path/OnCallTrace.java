@@ -4,9 +4,9 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import static java.util.stream.Collectors.joining;
 
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Rotation;
-import tocsin.oncall.internal.ShiftOverride;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Rotation;
+import tocsin.oncall.ShiftOverride;
 
 import java.time.Duration;
 import java.time.Instant;

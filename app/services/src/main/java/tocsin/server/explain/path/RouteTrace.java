@@ -8,7 +8,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.problem.internal.AlarmLabels;
+import tocsin.problem.AlarmLabels;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;
 

@@ -10,12 +10,12 @@ import tocsin.history.EventData;
 import tocsin.history.EventQuery;
 import tocsin.history.EventStore;
 import tocsin.history.StoredEvent;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.reason.Reason;
 

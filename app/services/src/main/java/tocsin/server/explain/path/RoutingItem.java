@@ -6,7 +6,7 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.notify.Receiver;
-import tocsin.oncall.internal.Step;
+import tocsin.oncall.Step;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
 

@@ -5,7 +5,7 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.notify.Delivery;
 import tocsin.routing.Route;
 import tocsin.server.explain.path.Finding.Weight;

@@ -2,7 +2,7 @@ package tocsin.server.explain.path;
 
 import static tocsin.pipeline.DeliveryStatus.time;
 
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.reason.Description;

@@ -1,6 +1,6 @@
 package tocsin.server.explain.path;
 
-import tocsin.spelling.internal.Spelling;
+import tocsin.text.Spelling;
 
 import java.util.List;
 import java.util.Locale;

@@ -2,7 +2,7 @@ package tocsin.server.explain.path;
 
 import tocsin.history.Event;
 import tocsin.history.EventData;
-import tocsin.history.internal.detail.Detail;
+import tocsin.history.detail.Detail;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.pipeline.AlertStatus;

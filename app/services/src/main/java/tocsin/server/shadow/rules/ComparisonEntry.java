@@ -1,6 +1,6 @@
 package tocsin.server.shadow.rules;
 
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.time.Instant;
 import java.util.List;

@@ -2,7 +2,7 @@ package tocsin.server.shadow.rules;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.internal.SourceSeries;
+import tocsin.promql.SourceSeries;
 import tocsin.relabel.RelabelRule;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.promql.Selectors;

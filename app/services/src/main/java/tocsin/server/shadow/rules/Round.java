@@ -1,10 +1,10 @@
 package tocsin.server.shadow.rules;
 
-import tocsin.config.ShadowRules;
-import tocsin.config.internal.PerSource;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.ShadowRules;
 import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.rules.promql.Selectors;
 
 import java.io.IOException;

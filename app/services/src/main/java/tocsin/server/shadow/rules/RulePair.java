@@ -4,7 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.time.Duration;
 import java.util.Comparator;

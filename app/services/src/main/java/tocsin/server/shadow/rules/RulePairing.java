@@ -1,6 +1,6 @@
 package tocsin.server.shadow.rules;
 
-import tocsin.config.ShadowRules;
+import tocsin.config.settings.ShadowRules;
 import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupView;
 

@@ -3,7 +3,7 @@ package tocsin.server.shadow.rules;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.ShadowRules;
+import tocsin.config.settings.ShadowRules;
 import tocsin.loop.EventLoop;
 import tocsin.promql.ast.Printer;
 import tocsin.replica.ReplicatedMap;

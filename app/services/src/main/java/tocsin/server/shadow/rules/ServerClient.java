@@ -1,16 +1,16 @@
 package tocsin.server.shadow.rules;
 
-import static tocsin.storage.remote.internal.QueryResponse.labels;
+import static tocsin.storage.remote.QueryResponse.labels;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-import tocsin.config.ShadowRules;
+import tocsin.config.settings.ShadowRules;
 import tocsin.http.HttpSender;
-import tocsin.storage.remote.internal.QueryRequest;
-import tocsin.storage.remote.internal.QueryResponse;
-import tocsin.url.WebUrl;
+import tocsin.net.WebUrl;
+import tocsin.storage.remote.QueryRequest;
+import tocsin.storage.remote.QueryResponse;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;

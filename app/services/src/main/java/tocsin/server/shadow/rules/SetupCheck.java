@@ -1,10 +1,10 @@
 package tocsin.server.shadow.rules;
 
-import tocsin.config.ShadowRules;
+import tocsin.config.settings.ShadowRules;
 import tocsin.labels.Labels;
 import tocsin.relabel.RelabelRule;
 import tocsin.rules.RuleGroupView;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 
 import java.util.ArrayList;
 import java.util.Collection;

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.config.ShadowRules;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.ShadowRules;
 import tocsin.http.Destinations;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;

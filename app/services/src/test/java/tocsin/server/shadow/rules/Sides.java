@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
-import tocsin.config.ShadowRules;
-import tocsin.config.internal.Settings;
+import tocsin.config.settings.Settings;
+import tocsin.config.settings.ShadowRules;
 import tocsin.labels.Labels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.Engine;
@@ -25,7 +25,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.yaml.Problems;
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import tocsin.config.variables.internal.Variables;
+import tocsin.config.variables.Variables;
 import tocsin.config.web.Role;
 import tocsin.http.Secret;
 import tocsin.incident.Acknowledgements;

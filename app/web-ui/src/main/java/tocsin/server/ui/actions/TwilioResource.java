@@ -15,7 +15,7 @@ import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.TeamNarrowing;
-import tocsin.twilio.internal.TwilioCallback;
+import tocsin.twilio.TwilioCallback;
 
 import java.io.IOException;
 import java.io.InputStream;

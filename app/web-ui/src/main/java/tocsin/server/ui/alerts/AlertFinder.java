@@ -2,7 +2,7 @@ package tocsin.server.ui.alerts;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 

@@ -8,7 +8,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.PostedRule;
 import tocsin.server.ui.graph.GraphPage;

@@ -4,7 +4,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Ordering;
 
-import tocsin.alert.internal.Severity;
+import tocsin.alert.Severity;
 import tocsin.labels.Matcher;
 
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package tocsin.server.ui.alerts;
 
 import tocsin.alert.Alert;
-import tocsin.alert.internal.Severity;
+import tocsin.alert.Severity;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.Alerting.AlertView;

@@ -1,6 +1,6 @@
 package tocsin.server.ui.alerts;
 
-import tocsin.alert.internal.Severity;
+import tocsin.alert.Severity;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;

@@ -1,6 +1,6 @@
 package tocsin.server.ui.graph;
 
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.Printer;

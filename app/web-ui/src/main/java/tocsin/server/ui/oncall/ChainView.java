@@ -1,6 +1,6 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.Reach;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
 import tocsin.server.responses.StepsResponse;

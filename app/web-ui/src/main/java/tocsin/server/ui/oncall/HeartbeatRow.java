@@ -1,9 +1,9 @@
 package tocsin.server.ui.oncall;
 
 import tocsin.labels.Matcher;
-import tocsin.oncall.internal.Heartbeat;
-import tocsin.oncall.internal.Heartbeats.State;
-import tocsin.oncall.internal.Heartbeats.Status;
+import tocsin.oncall.Heartbeat;
+import tocsin.oncall.Heartbeats.State;
+import tocsin.oncall.Heartbeats.Status;
 import tocsin.server.http.RequestScope;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;

@@ -16,11 +16,11 @@ import jakarta.ws.rs.core.UriInfo;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.loop.EventLoop;
-import tocsin.oncall.internal.Calendars;
-import tocsin.oncall.internal.Heartbeats;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Rosters;
-import tocsin.oncall.internal.Schedule;
+import tocsin.oncall.Calendars;
+import tocsin.oncall.Heartbeats;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Rosters;
+import tocsin.oncall.Schedule;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.http.Caller;

@@ -1,7 +1,7 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.internal.Person;
-import tocsin.oncall.internal.Roster;
+import tocsin.oncall.Person;
+import tocsin.oncall.Roster;
 import tocsin.server.ui.oncall.ShiftTimeline.Span;
 import tocsin.server.ui.page.Choice;
 

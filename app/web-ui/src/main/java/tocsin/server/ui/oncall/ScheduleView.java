@@ -1,10 +1,10 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.internal.Person;
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Schedule;
-import tocsin.oncall.internal.ScheduleProblem;
-import tocsin.oncall.internal.Shift;
+import tocsin.oncall.Person;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Schedule;
+import tocsin.oncall.ScheduleProblem;
+import tocsin.oncall.Shift;
 import tocsin.server.ui.page.Ago;
 
 import java.net.URLEncoder;

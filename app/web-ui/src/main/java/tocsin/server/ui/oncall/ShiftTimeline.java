@@ -1,7 +1,7 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.internal.Roster;
-import tocsin.oncall.internal.Shift;
+import tocsin.oncall.Roster;
+import tocsin.oncall.Shift;
 import tocsin.server.ui.page.Ago;
 
 import java.net.URLEncoder;

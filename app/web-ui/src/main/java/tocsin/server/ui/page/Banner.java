@@ -1,8 +1,8 @@
 package tocsin.server.ui.page;
 
 import tocsin.labels.Scope;
-import tocsin.problem.internal.ListedProblem;
-import tocsin.problem.internal.Problem;
+import tocsin.problem.ListedProblem;
+import tocsin.problem.Problem;
 import tocsin.server.http.RequestScope;
 
 import java.util.Comparator;

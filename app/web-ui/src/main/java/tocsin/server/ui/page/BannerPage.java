@@ -11,7 +11,7 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import tocsin.problem.internal.ListedProblem;
+import tocsin.problem.ListedProblem;
 import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
-import tocsin.metering.internal.RequestMemory;
+import tocsin.metering.RequestMemory;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 

@@ -1,6 +1,6 @@
 package tocsin.server.ui.page;
 
-import tocsin.duration.internal.FractionalDuration;
+import tocsin.duration.FractionalDuration;
 
 import java.time.Duration;
 

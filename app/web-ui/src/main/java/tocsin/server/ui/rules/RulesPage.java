@@ -18,7 +18,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;

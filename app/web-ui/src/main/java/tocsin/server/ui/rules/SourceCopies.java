@@ -3,7 +3,7 @@ package tocsin.server.ui.rules;
 import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.sources.SourceReport;
 
 import java.util.ArrayList;

@@ -7,9 +7,9 @@ import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 
-import tocsin.config.internal.SourceProblem;
+import tocsin.config.settings.SourceProblem;
 import tocsin.duration.DurationText;
-import tocsin.rules.internal.group.SourceGroups;
+import tocsin.rules.group.SourceGroups;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;

@@ -1,7 +1,7 @@
 package tocsin.server.ui.silences;
 
+import tocsin.labels.Contradictions;
 import tocsin.labels.Matcher;
-import tocsin.labels.internal.Contradictions;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.Alerting.PostedSilence;
 import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;

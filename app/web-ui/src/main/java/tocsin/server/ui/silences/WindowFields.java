@@ -1,6 +1,6 @@
 package tocsin.server.ui.silences;
 
-import tocsin.config.internal.CalendarRanges;
+import tocsin.config.CalendarRanges;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.silence.Schedule;

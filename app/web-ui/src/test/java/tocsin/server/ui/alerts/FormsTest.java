@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.oncall.internal.OnCallConfig;
-import tocsin.oncall.internal.Reach;
+import tocsin.oncall.OnCallConfig;
+import tocsin.oncall.Reach;
 import tocsin.outbox.OutboxTerms;
 import tocsin.outbox.Terms;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.problem.internal.ProblemKind;
+import tocsin.problem.ProblemKind;
 
 import java.io.IOException;
 import java.net.URI;

@@ -5,10 +5,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 
-import tocsin.config.internal.CatchUpWait;
-import tocsin.config.internal.PerSource;
-import tocsin.config.internal.Settings;
 import tocsin.config.prometheus.PrometheusFile;
+import tocsin.config.settings.CatchUpWait;
+import tocsin.config.settings.PerSource;
+import tocsin.config.settings.Settings;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;

@@ -1,12 +1,12 @@
 package tocsin.jepsen.release.surface;
 
-import tocsin.config.AlertmanagerFile;
-import tocsin.config.internal.Settings;
+import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.prometheus.PrometheusFile;
+import tocsin.config.settings.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.rules.RuleFile;
 import tocsin.server.cli.routingtest.TestFile;
 import tocsin.yaml.Fields;

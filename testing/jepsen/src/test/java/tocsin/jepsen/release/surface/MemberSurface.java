@@ -1,7 +1,7 @@
 package tocsin.jepsen.release.surface;
 
 import tocsin.jepsen.process.Http;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 
 import java.io.IOException;
 import java.nio.file.Files;

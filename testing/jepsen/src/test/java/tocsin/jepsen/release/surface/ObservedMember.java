@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 
 import tocsin.jepsen.process.Http;
 import tocsin.jepsen.process.Waiting;
-import tocsin.ports.FreePort;
+import tocsin.net.FreePort;
 import tocsin.server.Main;
 
 import java.io.IOException;

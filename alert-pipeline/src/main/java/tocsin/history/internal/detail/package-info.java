@@ -1,5 +1,0 @@
-/// The typed details of history events, and their stored forms. This package is not API.
-@NullMarked
-package tocsin.history.internal.detail;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,11 @@
+package tocsin.incident.continuity;
+
+import tocsin.alert.Alert;
+
+import java.time.Instant;
+
+/// An alert that [Continuity] has found new.
+///
+/// @param boundary what was recorded about the alert up to this time belongs to the earlier
+///   incident. What is newer stays, so several members can begin one incident
+public record NewIncident(Alert alert, Continuity.Evidence reason, Instant boundary) {}

@@ -1,7 +1,0 @@
-/// Finds the pipeline's problems, and gets the alerts about all problems to a person.
-///
-/// This package is not API.
-@NullMarked
-package tocsin.pipeline.internal.problem;
-
-import org.jspecify.annotations.NullMarked;

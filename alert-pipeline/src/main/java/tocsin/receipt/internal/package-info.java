@@ -1,5 +1,0 @@
-/// Requests whose outcome is known only later, such as calls. This package is not API.
-@NullMarked
-package tocsin.receipt.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-package tocsin.config.lint.internal;
-
-import tocsin.routing.RouteSpec;
-import tocsin.yaml.YamlNode;
-
-import java.util.List;
-
-/// A route and its place in a file.
-public record WrittenRoute(RouteSpec spec, YamlNode at, List<WrittenRoute> children) {}

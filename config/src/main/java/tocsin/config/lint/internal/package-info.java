@@ -1,6 +1,0 @@
-/// Finds valid routes, matchers and inhibition rules that cannot do what their author meant. This
-/// package is not API.
-@NullMarked
-package tocsin.config.lint.internal;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Reads `tocsin.yml`.
+@NullMarked
+package tocsin.config.settings;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// What the language of a storage means for its rules. This package is not API.
-@NullMarked
-package tocsin.config.storages.internal;
-
-import org.jspecify.annotations.NullMarked;

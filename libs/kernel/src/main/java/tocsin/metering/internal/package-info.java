@@ -1,5 +1,0 @@
-/// Lets parsers charge what they allocate to the request that they serve. This package is not API.
-@NullMarked
-package tocsin.metering.internal;
-
-import org.jspecify.annotations.NullMarked;

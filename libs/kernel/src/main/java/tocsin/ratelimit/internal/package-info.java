@@ -1,5 +1,0 @@
-/// Rate limiting. This package is not API.
-@NullMarked
-package tocsin.ratelimit.internal;
-
-import org.jspecify.annotations.NullMarked;

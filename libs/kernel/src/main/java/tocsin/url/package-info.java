@@ -1,5 +1,0 @@
-/// Lenient URL parsing.
-@NullMarked
-package tocsin.url;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Google Chat, through a space's incoming webhook. This package is not API.
-@NullMarked
-package tocsin.googlechat.internal;
-
-import org.jspecify.annotations.NullMarked;

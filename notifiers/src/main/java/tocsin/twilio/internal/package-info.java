@@ -1,5 +1,0 @@
-/// Calls and SMS through Twilio. This package is not API.
-@NullMarked
-package tocsin.twilio.internal;
-
-import org.jspecify.annotations.NullMarked;

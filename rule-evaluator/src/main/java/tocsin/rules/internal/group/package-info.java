@@ -1,5 +1,0 @@
-/// Compiled rules and groups, and what they read from each other. This package is not API.
-@NullMarked
-package tocsin.rules.internal.group;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// The replicated maps of the rule engine, and their indexes. This package is not API.
-@NullMarked
-package tocsin.rules.internal.replicated;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Evaluation times and the timeouts of the rule engine. This package is not API.
-@NullMarked
-package tocsin.rules.internal.time;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,37 @@
+package tocsin.rules.schedule;
+
+import tocsin.replica.MapSchema;
+import tocsin.rules.RuleGroupSchema;
+import tocsin.rules.RuleStateSchema;
+import tocsin.rules.replicated.AlertTimelineSchema;
+import tocsin.rules.replicated.GroupAssignmentSchema;
+import tocsin.rules.replicated.GroupCheckpointSchema;
+import tocsin.rules.replicated.GroupPlaceSchema;
+import tocsin.rules.replicated.LagStartSchema;
+import tocsin.rules.replicated.LedgerSchema;
+import tocsin.rules.replicated.MemberStatusSchema;
+import tocsin.rules.replicated.RewindStatusSchema;
+import tocsin.rules.replicated.RulesVersionSchema;
+
+import java.util.List;
+
+/// The replicated maps that rule evaluation uses.
+public final class RuleMaps {
+    private RuleMaps() {}
+
+    /// Their schemas, for reading stored entries without starting a [RuleManager].
+    public static List<MapSchema<?, ?>> schemas() {
+        return List.of(
+                new RuleStateSchema(),
+                new RuleGroupSchema(),
+                new GroupPlaceSchema(),
+                new MemberStatusSchema(),
+                new GroupAssignmentSchema(),
+                new GroupCheckpointSchema(),
+                new AlertTimelineSchema(),
+                new LedgerSchema(),
+                new RewindStatusSchema(),
+                new LagStartSchema(),
+                new RulesVersionSchema());
+    }
+}

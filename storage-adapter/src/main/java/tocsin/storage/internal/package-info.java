@@ -1,5 +1,0 @@
-/// The format of block names. This package is not API.
-@NullMarked
-package tocsin.storage.internal;
-
-import org.jspecify.annotations.NullMarked;

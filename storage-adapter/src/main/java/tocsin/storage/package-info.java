@@ -1,0 +1,5 @@
+/// The format of block names. This package is not API.
+@NullMarked
+package tocsin.storage;
+
+import org.jspecify.annotations.NullMarked;

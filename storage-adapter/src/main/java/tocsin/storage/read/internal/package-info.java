@@ -1,5 +1,0 @@
-/// Federation: the newest samples in the exposition formats. This package is not API.
-@NullMarked
-package tocsin.storage.read.internal;
-
-import org.jspecify.annotations.NullMarked;
