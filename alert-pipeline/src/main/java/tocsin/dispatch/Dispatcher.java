@@ -43,7 +43,7 @@ import java.util.function.Predicate;
 /// instants, also after a restart. Nothing is flushed before [#open]. [MutedGroups] shortens a
 /// timer when a mute ends.
 public final class Dispatcher implements AlertStore.Listener {
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final DispatchMetrics metrics;
     private final GroupIndex groups = new GroupIndex();
     private final GroupingRecorder joined;
@@ -71,22 +71,22 @@ public final class Dispatcher implements AlertStore.Listener {
     /// @param states the replicated timers of all groups
     /// @param told tests whether an alert still needs a resolved notification
     /// @param maxGroups zero means no limit
-    public record Parts(
+    public record Dependencies(
             EventLoop loop,
             AlertStore alerts,
             ReplicatedMap<GroupKey, GroupState> states,
             Notifications notifications,
             Peers peers,
             Recorder recorder,
-            Told told,
+            NotifiedAlerts told,
             Mutes mutes,
             int maxGroups) {}
 
     /// Looks up in the notification log whether an alert still needs a resolved notification.
     @FunctionalInterface
-    public interface Told {
+    public interface NotifiedAlerts {
         /// Whether the receiver has seen the alert firing and not resolved.
-        boolean isOwed(String groupKey, String receiver, Fingerprint alert);
+        boolean isOutstanding(String groupKey, String receiver, Fingerprint alert);
     }
 
     /// What the rest of the pipeline adds to a flush.
@@ -102,20 +102,24 @@ public final class Dispatcher implements AlertStore.Listener {
             Consumer<Alert> prepare) {}
 
     /// Creates a dispatcher, and groups the alerts that the store already holds.
-    public Dispatcher(Parts parts, FlushHooks hooks, Route tree, PrometheusRegistry registry) {
+    public Dispatcher(
+            Dependencies dependencies, FlushHooks hooks, Route tree, PrometheusRegistry registry) {
         this.hooks = hooks;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.tree = tree;
         this.metrics = new DispatchMetrics(registry, groups::size);
-        this.joined = new GroupingRecorder(parts.loop(), parts.recorder());
-        this.flushes = new FlushQueue(parts.loop(), hooks.prepare(), this::flushMatched);
+        this.joined = new GroupingRecorder(dependencies.loop(), dependencies.recorder());
+        this.flushes = new FlushQueue(dependencies.loop(), hooks.prepare(), this::flushMatched);
         this.muted =
                 new MutedGroups(
-                        parts.loop(), parts.mutes(), parts.notifications(), this::flushAfterMute);
-        parts.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
-        parts.notifications().route(tree, groups::routes);
-        parts.alerts().listen(this);
-        parts.alerts().forEach(alert -> place(alert, Origin.STORED, PreReloadState.NOTHING));
+                        dependencies.loop(),
+                        dependencies.mutes(),
+                        dependencies.notifications(),
+                        this::flushAfterMute);
+        dependencies.states().watch((key, _, after) -> after.ifPresent(state -> adopt(key, state)));
+        dependencies.notifications().route(tree, groups::routes);
+        dependencies.alerts().listen(this);
+        dependencies.alerts().forEach(alert -> place(alert, Origin.STORED, PreReloadState.NOTHING));
     }
 
     /// Calls the listener with an expired alert just before each of its groups flushes it.
@@ -128,14 +132,14 @@ public final class Dispatcher implements AlertStore.Listener {
         List.copyOf(groups.values()).forEach(this::regroup);
         open = true;
         for (Group group : groups.values()) {
-            group.state(group.state().notBefore(parts.loop().now()));
+            group.state(group.state().notBefore(dependencies.loop().now()));
             arm(group);
             muted.recover(group);
         }
         missed.forEach(id -> {
             Group group = groups.get(id);
             if (group != null) {
-                flush(group, parts.loop().now());
+                flush(group, dependencies.loop().now());
             }
         });
         missed.clear();
@@ -146,7 +150,7 @@ public final class Dispatcher implements AlertStore.Listener {
     public void use(Route newTree) {
         Route oldTree = tree;
         tree = newTree;
-        parts.notifications().route(newTree, groups::routes);
+        dependencies.notifications().route(newTree, groups::routes);
         Map<GroupKey, Group> before = groups.clear();
         var held = new HashMap<Fingerprint, Set<GroupKey>>();
         Map<String, List<Group>> byRoute = new HashMap<>();
@@ -158,7 +162,8 @@ public final class Dispatcher implements AlertStore.Listener {
                 byRoute.getOrDefault(route.key(), List.of()).stream()
                         .filter(group -> isOf(group.id(), route))
                         .forEach(group -> keep(group, route, held)));
-        parts.alerts()
+        dependencies
+                .alerts()
                 .forEach(alert -> {
                     Fingerprint id = alert.alert().fingerprint();
                     place(
@@ -172,7 +177,7 @@ public final class Dispatcher implements AlertStore.Listener {
                 group.arm(null);
                 muted.forget(group);
                 groups.remove(id);
-                parts.notifications().forget(group.key(), id.receiver());
+                dependencies.notifications().forget(group.key(), id.receiver());
             }
         });
     }
@@ -184,13 +189,13 @@ public final class Dispatcher implements AlertStore.Listener {
                 .forEach(alert -> {
                     Fingerprint id = alert.alert().fingerprint();
                     held.computeIfAbsent(id, _ -> new HashSet<>(2)).add(group.id());
-                    if (parts.alerts().get(id) == null) {
+                    if (dependencies.alerts().get(id) == null) {
                         group.put(alert); // resolved, undelivered and no longer in the store
                     }
                 });
         groups.add(group);
-        if (group.shortenTimer(parts.loop().now())) {
-            parts.states().put(group.id(), group.state());
+        if (group.shortenTimer(dependencies.loop().now())) {
+            dependencies.states().put(group.id(), group.state());
             arm(group);
         }
     }
@@ -217,7 +222,7 @@ public final class Dispatcher implements AlertStore.Listener {
 
     private boolean wasJustPosted(Alert alert) {
         return open
-                && Duration.between(alert.updatedAt(), parts.loop().now())
+                && Duration.between(alert.updatedAt(), dependencies.loop().now())
                                 .abs()
                                 .compareTo(Replication.CLOCKS_APART)
                         < 0;
@@ -229,7 +234,7 @@ public final class Dispatcher implements AlertStore.Listener {
     @Override
     public void forgotten(Tracked tracked) {
         Alert alert = tracked.alert();
-        if (!open || !alert.isResolved(parts.loop().now())) {
+        if (!open || !alert.isResolved(dependencies.loop().now())) {
             for (Route route : tree.match(alert.labels())) {
                 route.possibleGroups(alert.labels()).forEach(labels -> leave(route, labels, alert));
             }
@@ -239,9 +244,9 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Reports the alerts that the notification log has as firing. Those that have resolved return
     /// to their groups, which may have dropped them, so that they get a resolved notification.
     public void saidToFire(Set<Fingerprint> notified) {
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         for (Fingerprint id : notified) {
-            Tracked known = parts.alerts().tracked(id);
+            Tracked known = dependencies.alerts().tracked(id);
             if (known != null && known.alert().isResolved(now)) {
                 place(known, Origin.STORED, PreReloadState.NOTHING);
             }
@@ -250,11 +255,11 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// Adds an alert to the groups of its routes.
     private void place(Tracked tracked, Origin origin, PreReloadState before) {
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         Alert alert = tracked.alert();
         boolean overGroupLimit = false;
         for (Route route : tree.match(alert.labels())) {
-            Labels labels = parts.notifications().groupLabels(route, alert);
+            Labels labels = dependencies.notifications().groupLabels(route, alert);
             if (route.separatesTenants() || AlarmLabels.isAlarm(alert.labels())) {
                 leaveOtherGroup(route, alert, labels);
             }
@@ -271,7 +276,7 @@ public final class Dispatcher implements AlertStore.Listener {
                 }
             }
             if (group == null) {
-                if (parts.maxGroups() > 0 && groups.size() >= parts.maxGroups()) {
+                if (dependencies.maxGroups() > 0 && groups.size() >= dependencies.maxGroups()) {
                     metrics.limitReached(alert);
                     overGroupLimit = true;
                     continue;
@@ -304,7 +309,7 @@ public final class Dispatcher implements AlertStore.Listener {
         Group group = groups.get(GroupKey.of(route, labels));
         if (group != null && group.remove(alert.fingerprint()) && group.isEmpty()) {
             end(group);
-            parts.notifications().forget(group.key(), route.receiver());
+            dependencies.notifications().forget(group.key(), route.receiver());
         }
     }
 
@@ -315,10 +320,11 @@ public final class Dispatcher implements AlertStore.Listener {
             return;
         }
         for (Alert alert : group.alerts()) {
-            Tracked known = parts.alerts().tracked(alert.fingerprint());
+            Tracked known = dependencies.alerts().tracked(alert.fingerprint());
             if (known != null
-                    && !alert.isResolved(parts.loop().now())
-                    && !parts.notifications()
+                    && !alert.isResolved(dependencies.loop().now())
+                    && !dependencies
+                            .notifications()
                             .groupLabels(group.route(), alert)
                             .equals(group.labels())) {
                 place(known, Origin.STORED, PreReloadState.NOTHING);
@@ -331,15 +337,18 @@ public final class Dispatcher implements AlertStore.Listener {
     /// stored one joins only if its firing was notified.
     private boolean joinsWhenResolved(Alert alert, Route route, Labels labels, Origin origin) {
         return origin != Origin.STORED
-                || parts.told()
-                        .isOwed(route.groupKey(labels), route.receiver(), alert.fingerprint());
+                || dependencies
+                        .told()
+                        .isOutstanding(
+                                route.groupKey(labels), route.receiver(), alert.fingerprint());
     }
 
     private void recordExpiry(Group group, Alert alert) {
-        parts.recorder()
+        dependencies
+                .recorder()
                 .add(
                         new Event(
-                                parts.loop().now(),
+                                dependencies.loop().now(),
                                 Event.Kind.EXPIRED,
                                 List.of(alert.fingerprint()),
                                 alert.labels(),
@@ -356,7 +365,7 @@ public final class Dispatcher implements AlertStore.Listener {
     /// @param here whether the alert was posted to this member, which then replicates a new timer
     private Group begin(Route route, Labels labels, Alert alert, boolean here) {
         GroupKey id = GroupKey.of(route, labels);
-        Optional<GroupState> known = parts.states().get(id);
+        Optional<GroupState> known = dependencies.states().get(id);
         Optional<GroupState> current =
                 known.filter(found -> !found.ended() && !(open && found.wasAbandonedBefore(alert)));
         GroupState state = current.orElseGet(() -> GroupState.first(route, alert, known));
@@ -364,7 +373,7 @@ public final class Dispatcher implements AlertStore.Listener {
         var group = new Group(route, labels, state, isNew);
         groups.add(group);
         if (here && !state.equals(known.orElse(null))) {
-            parts.states().put(id, state);
+            dependencies.states().put(id, state);
         }
         arm(group);
         if (open && !isNew) {
@@ -384,9 +393,10 @@ public final class Dispatcher implements AlertStore.Listener {
     private void flushEarly(Group group, Instant at) {
         long version = group.state().version();
         if (at.isBefore(group.state().nextFlush())) {
-            parts.loop()
+            dependencies
+                    .loop()
                     .after(
-                            Duration.between(parts.loop().now(), at),
+                            Duration.between(dependencies.loop().now(), at),
                             () -> {
                                 if (groups.get(group.id()) == group
                                         && group.state().version() == version) {
@@ -403,14 +413,14 @@ public final class Dispatcher implements AlertStore.Listener {
         group.flushAfterMute(at);
         if (at.isBefore(state.nextFlush())) {
             group.state(new GroupState(state.version(), at, state.ended()));
-            parts.states().put(group.id(), group.state());
+            dependencies.states().put(group.id(), group.state());
             arm(group);
         }
     }
 
     /// When an alert that its group's last flush left out will be flushed, if it stays unmuted.
     public Optional<Instant> flushAfterMute(Route route, Alert alert) {
-        Labels labels = parts.notifications().groupLabels(route, alert);
+        Labels labels = dependencies.notifications().groupLabels(route, alert);
         return Optional.ofNullable(groups.get(GroupKey.of(route, labels)))
                 .flatMap(group -> muted.expectedFlush(group, alert));
     }
@@ -423,10 +433,10 @@ public final class Dispatcher implements AlertStore.Listener {
     /// Starts the local timer for the group's next flush, in place of any earlier one.
     private void arm(Group group) {
         if (open) {
-            Instant now = parts.loop().now();
+            Instant now = dependencies.loop().now();
             group.state(group.state().clamped(group.route(), now));
             Duration left = Duration.between(now, group.state().nextFlush());
-            group.arm(parts.loop().after(left, () -> due(group)));
+            group.arm(dependencies.loop().after(left, () -> due(group)));
         }
     }
 
@@ -438,7 +448,7 @@ public final class Dispatcher implements AlertStore.Listener {
             return;
         }
         if (group.state().supersedes(state)) {
-            parts.loop().execute(() -> republish(group));
+            dependencies.loop().execute(() -> republish(group));
         }
         if (!state.supersedes(group.state())) {
             return;
@@ -449,21 +459,21 @@ public final class Dispatcher implements AlertStore.Listener {
         arm(group);
         if (newer && open && nominal.isBefore(state.nextFlush())) {
             // This member may have missed that the timer was moved forward.
-            flush(group, Instants.unlessFromFuture(nominal, parts.loop().now()));
+            flush(group, Instants.unlessFromFuture(nominal, dependencies.loop().now()));
         } else if (newer && !open) {
             missed.add(id);
         } else if (newer) {
-            parts.notifications().overtake(group.key(), id.receiver(), state.version());
+            dependencies.notifications().overtake(group.key(), id.receiver(), state.version());
         }
     }
 
     /// Replicates this member's timer, if the replicated one is still behind it.
     private void republish(Group group) {
-        Optional<GroupState> shared = parts.states().get(group.id());
+        Optional<GroupState> shared = dependencies.states().get(group.id());
         if (groups.get(group.id()) == group
                 && shared.isPresent()
                 && group.state().supersedes(shared.get())) {
-            parts.states().put(group.id(), group.state());
+            dependencies.states().put(group.id(), group.state());
         }
     }
 
@@ -473,11 +483,12 @@ public final class Dispatcher implements AlertStore.Listener {
         if (groups.get(group.id()) != group) {
             return;
         }
-        Instant nominal = Instants.unlessFromFuture(group.state().nextFlush(), parts.loop().now());
-        GroupState next = next(group, nominal, parts.loop().now());
+        Instant nominal =
+                Instants.unlessFromFuture(group.state().nextFlush(), dependencies.loop().now());
+        GroupState next = next(group, nominal, dependencies.loop().now());
         group.state(next);
-        if (parts.peers().rank(group.key()) == 0) {
-            parts.states().put(group.id(), next);
+        if (dependencies.peers().rank(group.key()) == 0) {
+            dependencies.states().put(group.id(), next);
         }
         arm(group);
         flush(group, nominal);
@@ -508,7 +519,7 @@ public final class Dispatcher implements AlertStore.Listener {
             return;
         }
         joined.record();
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         List<Alert> alerts = group.snapshot(now);
         var flush =
                 new Flush(
@@ -528,7 +539,7 @@ public final class Dispatcher implements AlertStore.Listener {
         }
         group.flushed(nominal);
         muted.flushed(group, flush);
-        parts.notifications().tell(flush, outcome -> flushed(group, alerts, now, outcome));
+        dependencies.notifications().submit(flush, outcome -> flushed(group, alerts, now, outcome));
     }
 
     /// Drops the resolved alerts of a flush that every integration has finished, and ends the group
@@ -548,7 +559,7 @@ public final class Dispatcher implements AlertStore.Listener {
     ///   notification
     public void revive(Set<String> groupKeys, List<Alert> needsResolution) {
         for (Alert alert : needsResolution) {
-            Tracked known = parts.alerts().tracked(alert.fingerprint());
+            Tracked known = dependencies.alerts().tracked(alert.fingerprint());
             place(
                     known == null ? new Tracked(alert) : known,
                     Origin.STORED,
@@ -556,22 +567,23 @@ public final class Dispatcher implements AlertStore.Listener {
         }
         groupKeys.stream()
                 .flatMap(key -> groups.withKey(key).stream())
-                .forEach(group -> flush(group, parts.loop().now()));
+                .forEach(group -> flush(group, dependencies.loop().now()));
     }
 
     private void end(Group group) {
         group.arm(null);
         muted.forget(group);
         groups.remove(group.id());
-        parts.notifications().groupEnded(group.key(), group.id().receiver());
+        dependencies.notifications().groupEnded(group.key(), group.id().receiver());
         GroupState last = group.state();
         // The member that is first in the send order may never have had the group, so any member
         // ends the replicated timer.
-        Optional<GroupState> shared = parts.states().get(group.id());
+        Optional<GroupState> shared = dependencies.states().get(group.id());
         if (shared.isPresent()
                 && !shared.get().ended()
                 && shared.get().version() <= last.version()) {
-            parts.states()
+            dependencies
+                    .states()
                     .put(group.id(), new GroupState(last.version() + 1, last.nextFlush(), true));
         }
     }
@@ -588,7 +600,7 @@ public final class Dispatcher implements AlertStore.Listener {
 
     /// The group that an alert belongs to on a route, if it exists.
     public Optional<Snapshot> groupOf(Route route, Alert alert) {
-        return group(route, parts.notifications().groupLabels(route, alert));
+        return group(route, dependencies.notifications().groupLabels(route, alert));
     }
 
     private static Snapshot snapshot(Group group, List<Alert> alerts) {

@@ -74,7 +74,7 @@ final class FlushQueue {
     private void resumeSoon() {
         if (!resuming && !queues.isEmpty()) {
             resuming = true;
-            loop.surely(this::resume);
+            loop.executeUnbounded(this::resume);
         }
     }
 

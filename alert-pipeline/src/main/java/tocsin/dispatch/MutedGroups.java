@@ -192,7 +192,7 @@ final class MutedGroups {
         var opensSoon = new IdentityHashMap<Route, Boolean>();
         for (Group group : List.copyOf(watches.keySet())) {
             if (opensSoon.computeIfAbsent(group.route(), this::opensSoon)) {
-                loop.surely(() -> {
+                loop.executeUnbounded(() -> {
                     Watch watch = watches.get(group);
                     if (watch != null) {
                         check(group, watch);

@@ -32,7 +32,7 @@ final class DuplicateFilter implements Predicate<StoredEvent> {
     public boolean test(StoredEvent stored) {
         return switch (stored.event().kind()) {
             case CLAIMED, DELIVERED, RETRIED, FAILED, EVENTS_LOST -> true;
-            case TOLD_ELSEWHERE -> !showsSendersOwnEvent(stored) && isFirst(stored);
+            case DELIVERED_BY_PEER -> !showsSendersOwnEvent(stored) && isFirst(stored);
             default -> isFirst(stored);
         };
     }

@@ -179,7 +179,7 @@ public record Event(
         /// An integration accepted a notification.
         DELIVERED("delivered"),
         /// The notification log showed that a peer delivered a notification.
-        TOLD_ELSEWHERE("told-elsewhere"),
+        DELIVERED_BY_PEER("told-elsewhere"),
         /// An attempt failed and will be retried.
         RETRIED("retried"),
         /// An attempt failed and will not be retried before the next flush.
@@ -202,7 +202,7 @@ public record Event(
 
         /// The name on pages, on the command line and in the JSON field `type`.
         public String type() {
-            return this == TOLD_ELSEWHERE ? "delivered-by-peer" : word;
+            return this == DELIVERED_BY_PEER ? "delivered-by-peer" : word;
         }
 
         /// Finds a kind by either name.
@@ -214,7 +214,7 @@ public record Event(
 
         /// Whether it reports a delivered notification.
         public boolean isDelivery() {
-            return this == DELIVERED || this == TOLD_ELSEWHERE;
+            return this == DELIVERED || this == DELIVERED_BY_PEER;
         }
 
         /// Whether it reports a failed attempt.

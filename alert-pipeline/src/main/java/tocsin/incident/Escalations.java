@@ -11,10 +11,10 @@ import tocsin.oncall.Chain;
 import tocsin.oncall.Deliveries;
 import tocsin.oncall.GroupFlush;
 import tocsin.oncall.Page;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Rosters;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms.Escalation;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy.Escalation;
 import tocsin.replica.ReplicatedMap;
 
 import java.time.Duration;
@@ -41,9 +41,9 @@ import java.util.stream.Stream;
 
 /// Finds alerts that were not acknowledged in time. Confined to the loop of its map.
 ///
-/// Only the start of each alert's steps is stored, by `StepTimers`. [Reach] derives the pages from
-/// that, and the notification log shows which have been sent. Whenever a page becomes due, this
-/// class requests a flush of the group, and the planner decides what to send.
+/// Only the start of each alert's steps is stored, by `StepTimers`. [ReceiverGraph] derives the
+/// pages from that, and the notification log shows which have been sent. Whenever a page becomes
+/// due, this class requests a flush of the group, and the planner decides what to send.
 public final class Escalations {
     private final StepTimers timers;
     private final Acknowledgements acks;
@@ -51,8 +51,8 @@ public final class Escalations {
     private final Map<IncidentKey, Watch> watches = new HashMap<>();
     private final Set<Fingerprint> changedAlerts = new HashSet<>();
     private final Set<String> changedSchedules = new HashSet<>();
-    private OutboxTerms terms = OutboxTerms.DEFAULT;
-    private volatile Reach reach;
+    private DeliveryPolicies terms = DeliveryPolicies.DEFAULT;
+    private volatile ReceiverGraph reach;
     private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
     private @Nullable Consumer<String> flush;
 
@@ -81,7 +81,7 @@ public final class Escalations {
             ReplicatedMap<IncidentKey, Incident> map,
             Acknowledgements acks,
             Rosters rosters,
-            Reach reach,
+            ReceiverGraph reach,
             EventLoop loop) {
         this.reach = reach;
 
@@ -102,19 +102,19 @@ public final class Escalations {
     }
 
     /// Replaces the delivery policies.
-    public void use(OutboxTerms newTerms) {
+    public void use(DeliveryPolicies newTerms) {
         terms = newTerms;
         reach = reach.with(newTerms);
         armAll();
     }
 
     /// Replaces the configuration. The delivery policies must be replaced next.
-    public void use(Reach newReach) {
+    public void use(ReceiverGraph newReach) {
         reach = newReach;
     }
 
     /// The configuration in force. Thread-safe.
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return reach;
     }
 

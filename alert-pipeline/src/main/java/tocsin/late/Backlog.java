@@ -63,7 +63,7 @@ final class Backlog implements AlertStore.Listener {
     /// The alerts that one task advances, so that current ones are not kept waiting.
     private static final int MAX_PER_STEP = 1_000;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final BacklogTable table;
     private final DeliveryProgress progress;
     private final EndedAlerts endedSources = new EndedAlerts();
@@ -78,7 +78,7 @@ final class Backlog implements AlertStore.Listener {
     private boolean scheduled;
 
     /// Dependencies.
-    record Parts(
+    record Dependencies(
             EventLoop loop,
             Peers peers,
             BacklogTable table,
@@ -99,24 +99,26 @@ final class Backlog implements AlertStore.Listener {
     /// Creates a backlog that notifies nothing until it is opened.
     ///
     /// @param sourceChanged called when [BacklogTable#asSource] may have changed for an alert
-    Backlog(Parts parts, Consumer<Alert> sourceChanged, PrometheusRegistry registry) {
-        this.parts = parts;
-        this.table = parts.table();
-        this.progress = new DeliveryProgress(parts.notifications(), parts.routing(), parts.loop());
+    Backlog(Dependencies dependencies, Consumer<Alert> sourceChanged, PrometheusRegistry registry) {
+        this.dependencies = dependencies;
+        this.table = dependencies.table();
+        this.progress =
+                new DeliveryProgress(
+                        dependencies.notifications(), dependencies.routing(), dependencies.loop());
         this.hidden =
                 new HiddenIncidents(
-                        new HiddenIncidents.Parts(
-                                parts.loop(),
-                                parts.peers(),
+                        new HiddenIncidents.Dependencies(
+                                dependencies.loop(),
+                                dependencies.peers(),
                                 table,
-                                parts.holds(),
-                                parts.exemptions(),
-                                parts.unnotified(),
-                                parts.rechecks(),
-                                parts.mutedResolutions(),
-                                parts.alerts(),
-                                parts.notifications(),
-                                parts.routing()),
+                                dependencies.holds(),
+                                dependencies.exemptions(),
+                                dependencies.unnotified(),
+                                dependencies.rechecks(),
+                                dependencies.mutedResolutions(),
+                                dependencies.alerts(),
+                                dependencies.notifications(),
+                                dependencies.routing()),
                         progress,
                         this::readPast);
         this.endedSourcesGauge =
@@ -126,12 +128,14 @@ final class Backlog implements AlertStore.Listener {
                                 "Resolved alerts that are kept because they inhibit missed"
                                         + " incidents.")
                         .register(registry);
-        parts.alerts().forEach(stored -> remember(stored.alert()));
-        parts.alerts().listen(this);
-        parts.unnotified()
-                .watch(id -> Optional.ofNullable(parts.alerts().get(id)).ifPresent(this::recall));
-        parts.dispatcher().onExpiry(hidden::expired);
-        parts.exemptions().onGranted(this::flushSoon);
+        dependencies.alerts().forEach(stored -> remember(stored.alert()));
+        dependencies.alerts().listen(this);
+        dependencies
+                .unnotified()
+                .watch(id ->
+                        Optional.ofNullable(dependencies.alerts().get(id)).ifPresent(this::recall));
+        dependencies.dispatcher().onExpiry(hidden::expired);
+        dependencies.exemptions().onGranted(this::flushSoon);
         table.watch(entry -> {
             sourceChanged.accept(entry.alert());
             if (isActive(entry)) {
@@ -148,18 +152,18 @@ final class Backlog implements AlertStore.Listener {
     void open() {
         sequencer =
                 new BacklogSequencer(
-                        new BacklogSequencer.Parts(
-                                parts.loop(),
-                                parts.peers(),
+                        new BacklogSequencer.Dependencies(
+                                dependencies.loop(),
+                                dependencies.peers(),
                                 table,
-                                parts.alerts(),
-                                parts.writer(),
-                                parts.recorder(),
-                                parts.routing(),
-                                parts.unnotified()::keep),
+                                dependencies.alerts(),
+                                dependencies.writer(),
+                                dependencies.recorder(),
+                                dependencies.routing(),
+                                dependencies.unnotified()::keep),
                         progress);
-        parts.rechecks().open(hidden::search);
-        parts.rechecks().afterSourcesRewound(hidden::reopenMuted);
+        dependencies.rechecks().open(hidden::search);
+        dependencies.rechecks().afterSourcesRewound(hidden::reopenMuted);
         schedule();
     }
 
@@ -176,12 +180,12 @@ final class Backlog implements AlertStore.Listener {
     /// Holds an alert of a rule, given with the end that it would get.
     void hold(Alert ended) {
         hidden.ends(ended);
-        parts.holds().hold(ended);
+        dependencies.holds().hold(ended);
     }
 
     /// Has an alert that fires or is held judged by its past.
     void foundLate(Alert alert) {
-        parts.rechecks().judge(alert.fingerprint(), alert.startsAt());
+        dependencies.rechecks().judge(alert.fingerprint(), alert.startsAt());
     }
 
     /// Takes the incidents that a rewind has found, oldest first for each alert.
@@ -193,8 +197,8 @@ final class Backlog implements AlertStore.Listener {
                                         Alert::labels, LinkedHashMap::new, Collectors.toList()));
         Map<Labels, List<Lifetime>> ended = endedSources.of(byAlert.keySet());
         byAlert.forEach((alert, own) -> hidden.rewound(own, ended.getOrDefault(alert, List.of())));
-        if (byAlert.keySet().stream().anyMatch(parts.holds()::isSource)) {
-            parts.rechecks().sourcesRewound();
+        if (byAlert.keySet().stream().anyMatch(dependencies.holds()::isSource)) {
+            dependencies.rechecks().sourcesRewound();
         }
     }
 
@@ -209,7 +213,7 @@ final class Backlog implements AlertStore.Listener {
             Alert alert = missed ? ended(each) : each;
             boolean endsAtOnce = missed && couldOutlastInhibitor(alert);
             if (endsAtOnce) {
-                parts.rechecks().judge(alert.fingerprint(), alert.startsAt());
+                dependencies.rechecks().judge(alert.fingerprint(), alert.startsAt());
             }
             Optional<BacklogEntry> known = table.of(alert);
             boolean taken =
@@ -233,18 +237,18 @@ final class Backlog implements AlertStore.Listener {
     private boolean couldOutlastInhibitor(Alert incident) {
         return isStoredAsFiring(incident)
                 && !isHeld(incident.fingerprint())
-                && parts.routing().get().canBeInhibited(incident)
+                && dependencies.routing().get().canBeInhibited(incident)
                 && !progress.isOpen(incident);
     }
 
     private boolean isHeld(Fingerprint alert) {
-        Alert stored = parts.alerts().get(alert);
-        return stored != null && parts.holds().isHeld(stored);
+        Alert stored = dependencies.alerts().get(alert);
+        return stored != null && dependencies.holds().isHeld(stored);
     }
 
     /// Makes an incident count as ended even if the rule's clock is ahead of this loop's.
     private Alert ended(Alert incident) {
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         return incident.heardAt(incident.isResolved(now) ? now : incident.endsAt());
     }
 
@@ -261,7 +265,7 @@ final class Backlog implements AlertStore.Listener {
         }
         if (entry.isMissed()) {
             // Later samples showed that it has not ended.
-            write.accept(entry.with(alert).in(Phase.DONE, parts.loop().now()));
+            write.accept(entry.with(alert).in(Phase.DONE, dependencies.loop().now()));
             return false;
         }
         return resolved && disturbsStoredIncident(alert);
@@ -274,8 +278,8 @@ final class Backlog implements AlertStore.Listener {
         if (!missed && (resolved || !mustWait(alert))) {
             return resolved && disturbsStoredIncident(alert);
         }
-        Instant now = parts.loop().now();
-        BacklogEntry entry = BacklogEntry.waiting(alert, now, parts.peers().self());
+        Instant now = dependencies.loop().now();
+        BacklogEntry entry = BacklogEntry.waiting(alert, now, dependencies.peers().self());
         if (!table.hasRoom(alert)) {
             if (resolved) {
                 reject(entry, BacklogTable.Outcome.DROPPED, "too many incidents are queued");
@@ -293,14 +297,16 @@ final class Backlog implements AlertStore.Listener {
 
     private void reject(BacklogEntry incident, BacklogTable.Outcome outcome, String reason) {
         table.count(outcome);
-        parts.recorder().add(BacklogSequencer.withheld(incident, reason, parts.loop().now()));
+        dependencies
+                .recorder()
+                .add(BacklogSequencer.withheld(incident, reason, dependencies.loop().now()));
     }
 
     private boolean mustWait(Alert alert) {
-        Alert stored = parts.alerts().get(alert.fingerprint());
+        Alert stored = dependencies.alerts().get(alert.fingerprint());
         boolean updatesStored =
                 stored != null
-                        && !stored.isResolved(parts.loop().now())
+                        && !stored.isResolved(dependencies.loop().now())
                         && table.missed(stored).isEmpty();
         if (updatesStored) {
             return false;
@@ -323,25 +329,25 @@ final class Backlog implements AlertStore.Listener {
 
     /// Whether a repeated resolution would replace a missed incident that is newer or under way.
     private boolean disturbsStoredIncident(Alert alert) {
-        Alert stored = parts.alerts().get(alert.fingerprint());
+        Alert stored = dependencies.alerts().get(alert.fingerprint());
         return stored != null
                 && (alert.startsAt().isBefore(stored.startsAt())
-                        || !stored.isResolved(parts.loop().now()))
+                        || !stored.isResolved(dependencies.loop().now()))
                 && table.missed(stored).isPresent();
     }
 
     private boolean isStoredAsFiring(Alert incident) {
-        Alert stored = parts.alerts().get(incident.fingerprint());
+        Alert stored = dependencies.alerts().get(incident.fingerprint());
         return stored != null
                 && BacklogEntry.isVersionOf(incident, stored)
-                && !stored.isResolved(parts.loop().now());
+                && !stored.isResolved(dependencies.loop().now());
     }
 
     @Override
     public void arrived(@Nullable Alert before, Alert posted) {
         if (before != null) {
             remember(before); // an expiry is reported in no other way
-            if (before.isExpired(parts.loop().now())) {
+            if (before.isExpired(dependencies.loop().now())) {
                 hidden.expired(before);
             }
             // An alert of a rule can hide that of any sender.
@@ -355,7 +361,7 @@ final class Backlog implements AlertStore.Listener {
     /// The store gives a firing alert the start of a missed incident that it overlaps. That is then
     /// no longer missed, or the alert would be muted as the incident was, and inhibit nothing.
     private void continueIfJoined(BacklogEntry incident, Alert stored, Alert posted) {
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         Alert joined = AlertMerge.onto(stored, posted);
         if (!joined.isResolved(now)
                 && BacklogEntry.Key.of(joined).equals(incident.key())
@@ -380,18 +386,20 @@ final class Backlog implements AlertStore.Listener {
     }
 
     private void recall(Alert alert) {
-        Occurrences recorded = parts.unnotified().of(alert.fingerprint());
-        if (!recorded.sent().isEmpty() && parts.holds().isSource(alert.labels())) {
-            endedSources.recall(alert.labels(), recorded, parts.loop().now());
+        Occurrences recorded = dependencies.unnotified().of(alert.fingerprint());
+        if (!recorded.sent().isEmpty() && dependencies.holds().isSource(alert.labels())) {
+            endedSources.recall(alert.labels(), recorded, dependencies.loop().now());
             endedSourcesGauge.set(endedSources.size());
         }
     }
 
     private void remember(Alert alert) {
         recall(alert);
-        if (alert.isResolved(parts.loop().now()) && parts.holds().isSource(alert.labels())) {
+        if (alert.isResolved(dependencies.loop().now())
+                && dependencies.holds().isSource(alert.labels())) {
             endedSources.observe(
-                    table.missed(alert).map(BacklogEntry::alert).orElse(alert), parts.loop().now());
+                    table.missed(alert).map(BacklogEntry::alert).orElse(alert),
+                    dependencies.loop().now());
             endedSourcesGauge.set(endedSources.size());
         }
     }
@@ -399,7 +407,7 @@ final class Backlog implements AlertStore.Listener {
     /// The last write of an entry can reach a peer before the alert that belongs to it.
     private boolean isActive(BacklogEntry entry) {
         Instant until = entry.since().plus(BacklogTiming.DEFAULT.failingTimeout());
-        return entry.phase() != Phase.DONE || parts.loop().now().isBefore(until);
+        return entry.phase() != Phase.DONE || dependencies.loop().now().isBefore(until);
     }
 
     private void flushSoon(Fingerprint alert) {
@@ -411,13 +419,13 @@ final class Backlog implements AlertStore.Listener {
         BacklogSequencer running = sequencer;
         if (running != null && !scheduled && (table.hasPending() || !unflushed.isEmpty())) {
             scheduled = true;
-            parts.loop().after(BacklogTiming.DEFAULT.step(), () -> step(running));
+            dependencies.loop().after(BacklogTiming.DEFAULT.step(), () -> step(running));
         }
     }
 
     private void step(BacklogSequencer running) {
         try {
-            if (parts.peers().isInformed()) {
+            if (dependencies.peers().isInformed()) {
                 table.nextPending(MAX_PER_STEP).forEach(alert -> running.step(alert, this::past));
             }
             flush();
@@ -431,21 +439,21 @@ final class Backlog implements AlertStore.Listener {
     private void flush() {
         var groups = new LinkedHashSet<String>();
         for (Fingerprint id : unflushed) {
-            Alert alert = parts.alerts().get(id);
+            Alert alert = dependencies.alerts().get(id);
             if (alert != null && needsFlush(alert)) {
-                parts.routing().get().routes(alert).stream()
-                        .map(route -> parts.notifications().groupKey(route, alert))
+                dependencies.routing().get().routes(alert).stream()
+                        .map(route -> dependencies.notifications().groupKey(route, alert))
                         .forEach(groups::add);
             }
         }
         unflushed.clear();
-        parts.dispatcher().revive(groups, List.of());
+        dependencies.dispatcher().revive(groups, List.of());
     }
 
     private boolean needsFlush(Alert alert) {
-        return alert.isResolved(parts.loop().now())
+        return alert.isResolved(dependencies.loop().now())
                 ? progress.isOpen(alert)
-                : parts.exemptions().covers(alert)
+                : dependencies.exemptions().covers(alert)
                         || table.of(alert)
                                 .filter(entry -> entry.phase() != Phase.WAITING)
                                 .isPresent();
@@ -459,14 +467,16 @@ final class Backlog implements AlertStore.Listener {
     }
 
     private PastMuting readPast() {
-        BacklogRouting routing = parts.routing().get();
+        BacklogRouting routing = dependencies.routing().get();
         return new PastMuting(
                 routing.inhibitRules(),
                 routing.timeIntervals(),
-                parts.silences(),
-                parts.choices(),
-                parts.dispatcher(),
-                each -> forEachLifetime(whole -> parts.holds().withoutGaps(whole).forEach(each)));
+                dependencies.silences(),
+                dependencies.choices(),
+                dependencies.dispatcher(),
+                each ->
+                        forEachLifetime(
+                                whole -> dependencies.holds().withoutGaps(whole).forEach(each)));
     }
 
     private void forEachLifetime(Consumer<Lifetime> each) {
@@ -476,13 +486,15 @@ final class Backlog implements AlertStore.Listener {
                 each.accept(Lifetime.of(entry.alert()));
             }
         });
-        parts.alerts()
+        dependencies
+                .alerts()
                 .forEach(stored -> {
                     if (table.missed(stored.alert()).isEmpty()) {
                         Alert alert = stored.alert();
                         each.accept(
                                 Lifetime.of(
-                                        parts.holds()
+                                        dependencies
+                                                .holds()
                                                 .endOf(alert)
                                                 .map(alert::endingAt)
                                                 .orElse(alert)));

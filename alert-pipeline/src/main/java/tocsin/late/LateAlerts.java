@@ -36,7 +36,7 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.reason.Reason;
 import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
@@ -69,7 +69,7 @@ public final class LateAlerts {
     private @Nullable Backlog backlog;
 
     /// The rest of the pipeline.
-    public record Parts(
+    public record Dependencies(
             Peers peers,
             AlertStore alerts,
             Silences silences,
@@ -85,7 +85,7 @@ public final class LateAlerts {
 
         List<Receiver> receivers();
 
-        Reach reach();
+        ReceiverGraph reach();
 
         List<InhibitRule> inhibitRules();
 
@@ -148,7 +148,7 @@ public final class LateAlerts {
     }
 
     /// Begins to follow the alerts and their notifications.
-    public void connect(Parts parts, Host host) {
+    public void connect(Dependencies dependencies, Host host) {
         var unnotified =
                 new UnnotifiedIncidents(
                         replication.open(new OccurrenceSchema(keepResolved), loop),
@@ -158,7 +158,7 @@ public final class LateAlerts {
                 new Rechecks(
                         replication.open(new RecheckSchema(keepResolved), loop),
                         loop,
-                        parts.peers(),
+                        dependencies.peers(),
                         memory);
         Supplier<BacklogRouting> routing =
                 () ->
@@ -168,25 +168,25 @@ public final class LateAlerts {
                                 host.reach(),
                                 host.inhibitRules(),
                                 host.timeIntervals(),
-                                parts.notifications()::groupKey);
+                                dependencies.notifications()::groupKey);
         backlog =
                 new Backlog(
-                        new Backlog.Parts(
+                        new Backlog.Dependencies(
                                 loop,
-                                parts.peers(),
+                                dependencies.peers(),
                                 missed,
                                 holds,
                                 exemptions,
                                 unnotified,
                                 rechecks,
-                                new MutedResolutions(parts.log()),
-                                parts.alerts(),
+                                new MutedResolutions(dependencies.log()),
+                                dependencies.alerts(),
                                 host::replace,
-                                parts.silences(),
-                                parts.choices(),
-                                parts.dispatcher(),
-                                parts.notifications(),
-                                parts.recorder(),
+                                dependencies.silences(),
+                                dependencies.choices(),
+                                dependencies.dispatcher(),
+                                dependencies.notifications(),
+                                dependencies.recorder(),
                                 routing),
                         host::sourceChanged,
                         registry);

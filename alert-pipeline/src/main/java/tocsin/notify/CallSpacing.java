@@ -1,9 +1,9 @@
 package tocsin.notify;
 
 import tocsin.loop.EventLoop;
+import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Pause;
 import tocsin.outbox.Pauses;
-import tocsin.outbox.Place;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -26,12 +26,12 @@ final class CallSpacing {
 
     private final String phone;
     private final Duration gap;
-    private final Place own;
+    private final IntegrationId own;
     private final Pauses pauses;
     private final Peers peers;
     private final EventLoop loop;
     private final Duration peerTimeout;
-    private final Map<Place, Pause> reservations = new HashMap<>();
+    private final Map<IntegrationId, Pause> reservations = new HashMap<>();
 
     CallSpacing(
             String phone,
@@ -42,7 +42,7 @@ final class CallSpacing {
             Duration peerTimeout) {
         this.phone = phone;
         this.gap = gap;
-        this.own = new Place(peers.self(), "phone#" + phone, 0);
+        this.own = new IntegrationId(peers.self(), "phone#" + phone, 0);
         this.pauses = pauses;
         this.peers = peers;
         this.loop = loop;
@@ -56,7 +56,7 @@ final class CallSpacing {
 
     /// Returns whether an entry is a reservation of this phone. One from a clock that is far ahead
     /// is ignored.
-    boolean observe(Place key, Pause pause) {
+    boolean observe(IntegrationId key, Pause pause) {
         if (!key.integration().equals(own.integration())
                 || pause.at().isAfter(loop.now().plus(MAX_CLOCK_LEAD))) {
             return false;

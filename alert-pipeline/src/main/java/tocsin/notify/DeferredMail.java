@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.replica.Codec;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.WriteResult;
@@ -31,12 +31,12 @@ final class DeferredMail {
 
     /// The policy for retries. Its deadline is never reached, because a mail that some recipients
     /// have must not become a dead letter: a retry of that would go to all of them.
-    static final Terms POLICY =
-            new Terms(
+    static final DeliveryPolicy POLICY =
+            new DeliveryPolicy(
                     Optional.empty(),
-                    Terms.DEFAULT.atOnce(),
+                    DeliveryPolicy.DEFAULT.atOnce(),
                     Duration.ofDays(365),
-                    Terms.Digest.NEVER,
+                    DeliveryPolicy.Digest.NEVER,
                     Optional.empty(),
                     List.of());
 

@@ -5,7 +5,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SendReason;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -29,7 +29,7 @@ record DeferredPlan(
 
     /// @param entry the mail's entry in the outbox
     static DeferredPlan of(
-            DeferredMail.Waiting waiting, Predicate<Alert> isMuted, Optional<Letter> entry) {
+            DeferredMail.Waiting waiting, Predicate<Alert> isMuted, Optional<OutboxEntry> entry) {
         Instant sentAt = waiting.mail().now();
         var alerts = new ArrayList<Alert>();
         var firing = new HashSet<Fingerprint>();
@@ -57,9 +57,10 @@ record DeferredPlan(
         return new DeferredPlan(waiting, selection, muted, dropped(waiting, entry));
     }
 
-    private static Optional<String> dropped(DeferredMail.Waiting waiting, Optional<Letter> entry) {
+    private static Optional<String> dropped(
+            DeferredMail.Waiting waiting, Optional<OutboxEntry> entry) {
         return entry.filter(found ->
-                        found.state() == Letter.State.DROPPED
+                        found.state() == OutboxEntry.State.DROPPED
                                 && found.lastAt().isAfter(waiting.mail().now()))
                 .map(_ -> "it was dropped from the outbox");
     }

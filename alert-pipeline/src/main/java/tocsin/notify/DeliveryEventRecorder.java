@@ -200,11 +200,13 @@ final class DeliveryEventRecorder {
                 new Detail.Sent(
                         write.result().reply(),
                         runner.recordsOnly(),
-                        runner.acceptedResult().flatMap(Delivery.Delivered::kept),
+                        runner.acceptedResult().flatMap(SendResult.Delivered::kept),
                         escalation,
                         String.join(" and ", sent.despite()),
                         sent.late().size(),
-                        runner.acceptedResult().map(Delivery.Delivered::templateError).orElse(""));
+                        runner.acceptedResult()
+                                .map(SendResult.Delivered::templateError)
+                                .orElse(""));
         List<Fingerprint> alerts = fingerprints(sent.alerts());
         alerts.sort(Comparator.comparing(id -> !sent.firing().contains(id)));
         history.add(
@@ -291,7 +293,7 @@ final class DeliveryEventRecorder {
         history.add(
                 Event.of(
                                 entry.at(),
-                                Event.Kind.TOLD_ELSEWHERE,
+                                Event.Kind.DELIVERED_BY_PEER,
                                 alerts,
                                 key.group(),
                                 key.place(),

@@ -22,11 +22,11 @@ import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.DestinationQueue;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxLimits;
 import tocsin.outbox.QueuedDelivery;
-import tocsin.outbox.Terms;
 import tocsin.replica.WriteResult;
 
 import java.time.Duration;
@@ -67,13 +67,13 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     private final DestinationState destination;
     private final DestinationQueue<DeliveryRunner> queue;
     private final DeliveryStore store;
-    private final Sender sender;
+    private final SendExecutor sender;
     private final Owner owner;
     private final Map<Effect.Timer, EventLoop.Timer> timers = new EnumMap<>(Effect.Timer.class);
     private Integration integration;
     private DeliveryState state;
     private Plan plan = NOTHING;
-    private Sender.@Nullable SharedPermit permit;
+    private SendExecutor.@Nullable SharedPermit permit;
     private @Nullable String renderedTarget;
 
     /// The alerts, not yet in the notification log, that the lease was last taken for.
@@ -105,7 +105,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     ///
     /// @param retried present if the request went only to the deferred recipients of an earlier
     ///   mail
-    private record Accepted(Optional<DeferredPlan> retried, Delivery.Delivered result) {}
+    private record Accepted(Optional<DeferredPlan> retried, SendResult.Delivered result) {}
 
     /// What a runner needs from [Notifications], which holds all runners.
     interface Owner {
@@ -133,7 +133,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             RetryState retry,
             DestinationState destination,
             DeliveryStore store,
-            Sender sender,
+            SendExecutor sender,
             Owner owner) {
         this.key = target.key();
         this.integration = target.integration();
@@ -155,7 +155,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     }
 
     /// The result of the send that the receiver has accepted, until it is recorded.
-    Optional<Delivery.Delivered> acceptedResult() {
+    Optional<SendResult.Delivered> acceptedResult() {
         return accepted.map(Accepted::result);
     }
 
@@ -369,7 +369,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         store.leases().release(key, inDoubt.isPresent());
     }
 
-    /// Builds the notification, and passes it with the permit to the [Sender], which calls
+    /// Builds the notification, and passes it with the permit to the [SendExecutor], which calls
     /// [Notifier#send] on a virtual thread and then [#answered].
     private void send(Plan.Send send) {
         admitted = false;
@@ -378,7 +378,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
             notification = rendered(send, () -> notification(send));
         } catch (RuntimeException | StackOverflowError | LinkageError e) {
             takePermit().withdraw();
-            post(event(Sender.internalError(key.receiver(), e)));
+            post(event(SendExecutor.internalError(key.receiver(), e)));
             return;
         }
         store.leases().beginSend(key);
@@ -395,7 +395,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         var onlyRecipients = retried.map(mail -> mail.waiting().recipients()).orElse(List.of());
         takePermit()
                 .join(
-                        new Sender.Part(
+                        new SendExecutor.Part(
                                 notification,
                                 context,
                                 onlyRecipients,
@@ -410,9 +410,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     }
 
     /// Turns the result of a request into an event for the machine.
-    private void answered(Notification sent, Optional<DeferredPlan> retried, Delivery result) {
-        hasFailed = !(result instanceof Delivery.Delivered) && retried.isEmpty();
-        if (result instanceof Delivery.Delivered delivered) {
+    private void answered(Notification sent, Optional<DeferredPlan> retried, SendResult result) {
+        hasFailed = !(result instanceof SendResult.Delivered) && retried.isEmpty();
+        if (result instanceof SendResult.Delivered delivered) {
             accepted = Optional.of(new Accepted(retried, delivered));
             boolean hasDeferred =
                     retried.isEmpty() && store.deferred().add(key, sent, delivered.deferred());
@@ -428,15 +428,14 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// Returns the failure that the machine should see after a retry of deferred recipients. A
     /// newer notification may be waiting by now, and must inherit neither their rejection nor their
     /// pause.
-    private Delivery retryFailed(DeferredPlan retried, Delivery result) {
-        if (result instanceof Delivery.Refused(var reason, String cause)) {
+    private SendResult retryFailed(DeferredPlan retried, SendResult result) {
+        if (result instanceof SendResult.Refused(var reason, String cause)) {
             store.giveUp(key, retried, cause, pending.repeatInterval());
-            return new Delivery.TryLater(Duration.ZERO, reason, cause);
+            return new SendResult.Retryable(Duration.ZERO, reason, cause);
         }
-        if (isDeferred() && result instanceof Delivery.TryLater later) {
+        if (isDeferred() && result instanceof SendResult.Retryable later) {
             Duration pause = retried.waiting().pause(store.loop().now());
-            return new Delivery.TryLater(
-                    pause, later.reason(), later.cause(), later.perhapsTaken());
+            return new SendResult.Retryable(pause, later.reason(), later.cause(), later.inDoubt());
         }
         return result;
     }
@@ -473,11 +472,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return Optional.of(renderedTarget);
     }
 
-    private static DeliveryEvent event(Delivery result) {
+    private static DeliveryEvent event(SendResult result) {
         return switch (result) {
-            case Delivery.Delivered delivered ->
+            case SendResult.Delivered delivered ->
                     new DeliveryEvent.Delivered(delivered.receiverData(), delivered.reply());
-            case Delivery.TryLater(var pause, var reason, var cause, boolean inDoubt) ->
+            case SendResult.Retryable(var pause, var reason, var cause, boolean inDoubt) ->
                     new DeliveryEvent.SendFailed(
                             new SendFailure(
                                     inDoubt
@@ -486,7 +485,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
                                     reason.label(),
                                     cause,
                                     pause));
-            case Delivery.Refused(var reason, var cause) ->
+            case SendResult.Refused(var reason, var cause) ->
                     new DeliveryEvent.SendFailed(
                             new SendFailure(
                                     SendFailure.Kind.PERMANENT,
@@ -520,8 +519,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return store.deferred().retried(key, sent.waiting(), request.result().deferred());
     }
 
-    private Sender.SharedPermit takePermit() {
-        Sender.SharedPermit held =
+    private SendExecutor.SharedPermit takePermit() {
+        SendExecutor.SharedPermit held =
                 Objects.requireNonNull(permit, "the permit was already returned");
         permit = null;
         return held;
@@ -529,7 +528,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
 
     /// Receives a permit from the queue. It is given back if an event that was ahead in the mailbox
     /// has made the request unnecessary.
-    void offer(Sender.SharedPermit offered) {
+    void offer(SendExecutor.SharedPermit offered) {
         sender.mailbox()
                 .execute(() -> {
                     if (state.phase() instanceof DeliveryState.Queued) {
@@ -580,7 +579,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         return state.retry().attempts() == 0
                 && store.outbox()
                         .open(key)
-                        .filter(entry -> entry.state() == Letter.State.DEAD)
+                        .filter(entry -> entry.state() == OutboxEntry.State.DEAD)
                         .filter(entry -> !entry.lastAt().isBefore(due))
                         .isPresent();
     }
@@ -593,7 +592,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     /// Returns the destination's delivery policy. Deferred recipients start no fallback, and their
     /// plan applies the deadline.
     @Override
-    public Terms policy() {
+    public DeliveryPolicy policy() {
         return isDeferred() ? DeferredMail.POLICY : destination.policy();
     }
 

@@ -18,8 +18,8 @@ import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.replica.Stamp;
 import tocsin.replica.WriteResult;
 
@@ -41,7 +41,7 @@ import java.util.function.Predicate;
 record DeliveryStore(
         EventLoop loop,
         NotificationLog log,
-        Letters outbox,
+        Outbox outbox,
         DeferredMail deferred,
         SendLeases leases,
         Escalations escalations,
@@ -72,7 +72,7 @@ record DeliveryStore(
     }
 
     /// The outbox entry, unless some recipients have its notification already.
-    Optional<Letter> undelivered(LogKey key) {
+    Optional<OutboxEntry> undelivered(LogKey key) {
         return deferred.isWaiting(key) ? Optional.empty() : outbox.open(key);
     }
 
@@ -180,8 +180,8 @@ record DeliveryStore(
         SendFailure failure = failed.failure();
         outbox.failed(
                 key,
-                new Letters.Failure(
-                        failed.dead() ? Letter.State.DEAD : Letter.State.PENDING,
+                new Outbox.Failure(
+                        failed.dead() ? OutboxEntry.State.DEAD : OutboxEntry.State.PENDING,
                         retry.since(),
                         retry.attempts(),
                         failure.reason(),
@@ -190,14 +190,14 @@ record DeliveryStore(
     }
 
     /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.
-    private Letters.Contents contents(LogKey key, Selection selection) {
+    private Outbox.Contents contents(LogKey key, Selection selection) {
         Set<Fingerprint> open = snapshot(key).open();
         var copies = new ArrayList<>(selection.late());
         selection.alerts().stream()
                 .filter(alert ->
                         alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
                 .forEach(copies::add);
-        return new Letters.Contents(selection.firing(), selection.resolved(), copies);
+        return new Outbox.Contents(selection.firing(), selection.resolved(), copies);
     }
 
     /// Closes the outbox entry, unless it names alerts that are still on their way to this member,

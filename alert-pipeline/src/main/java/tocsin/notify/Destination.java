@@ -1,8 +1,8 @@
 package tocsin.notify;
 
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.Health;
-import tocsin.outbox.Place;
-import tocsin.outbox.Terms;
+import tocsin.outbox.IntegrationId;
 
 import java.time.Instant;
 
@@ -11,4 +11,8 @@ import java.time.Instant;
 /// @param queued the number of groups in this member's queue
 /// @param pausedUntil the end of a `Retry-After` pause; in the past if there is none
 public record Destination(
-        Place place, Terms terms, Health health, int queued, Instant pausedUntil) {}
+        IntegrationId place,
+        DeliveryPolicy terms,
+        Health health,
+        int queued,
+        Instant pausedUntil) {}

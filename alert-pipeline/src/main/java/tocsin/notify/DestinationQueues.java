@@ -1,9 +1,9 @@
 package tocsin.notify;
 
 import tocsin.nflog.LogKey;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Pauses;
-import tocsin.outbox.Place;
-import tocsin.outbox.Terms;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -15,13 +15,13 @@ import java.util.Optional;
 
 /// The queue of each integration. A reload keeps the state of the integrations that remain.
 final class DestinationQueues {
-    private final Sender sender;
+    private final SendExecutor sender;
     private final Pauses pauses;
     private final Peers peers;
     private final Duration peerTimeout;
-    private final Map<Place, DestinationState> destinations = new HashMap<>();
+    private final Map<IntegrationId, DestinationState> destinations = new HashMap<>();
 
-    DestinationQueues(Sender sender, Pauses pauses, Peers peers, Duration peerTimeout) {
+    DestinationQueues(SendExecutor sender, Pauses pauses, Peers peers, Duration peerTimeout) {
         this.peerTimeout = peerTimeout;
         this.sender = sender;
         this.pauses = pauses;
@@ -31,12 +31,13 @@ final class DestinationQueues {
     }
 
     void use(Notifications.Rules rules) {
-        var configured = new HashSet<Place>();
+        var configured = new HashSet<IntegrationId>();
         for (Receiver receiver : rules.receivers().values()) {
-            Terms policy = rules.outbox().of(receiver.name());
+            DeliveryPolicy policy = rules.outbox().of(receiver.name());
             for (Integration integration : receiver.integrations()) {
-                var place = new Place(receiver.name(), integration.name(), integration.index());
-                Place address = place.withSettings(integration.settings());
+                var place =
+                        new IntegrationId(receiver.name(), integration.name(), integration.index());
+                IntegrationId address = place.withSettings(integration.settings());
                 configured.add(place);
                 destinations
                         .computeIfAbsent(
@@ -72,10 +73,10 @@ final class DestinationQueues {
     }
 
     Optional<DestinationState> of(LogKey key) {
-        return of(Place.of(key));
+        return of(IntegrationId.of(key));
     }
 
-    Optional<DestinationState> of(Place place) {
+    Optional<DestinationState> of(IntegrationId place) {
         return Optional.ofNullable(destinations.get(place));
     }
 

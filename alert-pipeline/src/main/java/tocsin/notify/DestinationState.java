@@ -1,13 +1,13 @@
 package tocsin.notify;
 
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.DestinationQueue;
 import tocsin.outbox.Health;
+import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Pause;
 import tocsin.outbox.Pauses;
 import tocsin.outbox.Permit;
-import tocsin.outbox.Place;
 import tocsin.outbox.QueueLimits;
-import tocsin.outbox.Terms;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -21,27 +21,27 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     /// A storm of dead letters is replicated at most this often.
     private static final Duration GIVE_UP_RESOLUTION = Duration.ofSeconds(1);
 
-    private final Place place;
-    private final Sender sender;
+    private final IntegrationId place;
+    private final SendExecutor sender;
     private final Pauses pauses;
     private final Peers peers;
     private final Duration peerTimeout;
     private final DestinationQueue<DeliveryRunner> queue;
 
     /// The key in [Pauses], which changes with the integration's settings.
-    private Place address;
+    private IntegrationId address;
 
     private Standing standing;
-    private Terms policy;
+    private DeliveryPolicy policy;
     private Optional<CallSpacing> spacing = Optional.empty();
     private Health health = Health.UNKNOWN;
     private Instant manualRetryAt = Instant.MIN;
 
     DestinationState(
-            Place place,
-            Place address,
-            Terms policy,
-            Sender sender,
+            IntegrationId place,
+            IntegrationId address,
+            DeliveryPolicy policy,
+            SendExecutor sender,
             Pauses pauses,
             Peers peers,
             Duration peerTimeout) {
@@ -57,7 +57,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         pauses.of(address).ifPresent(this::apply);
     }
 
-    private static QueueLimits limits(Terms policy) {
+    private static QueueLimits limits(DeliveryPolicy policy) {
         return new QueueLimits(
                 policy.atOnce(),
                 policy.rate().map(rate -> new QueueLimits.Rate(rate.perSecond(), rate.burst())),
@@ -66,7 +66,8 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     }
 
     /// Applies a reload. Other settings drop the pause and the failures of the old ones.
-    void reload(Place newAddress, Terms newPolicy, Optional<CallSpacing> newSpacing) {
+    void reload(
+            IntegrationId newAddress, DeliveryPolicy newPolicy, Optional<CallSpacing> newSpacing) {
         spacing = newSpacing.map(next -> spacing.filter(next::hasSettingsOf).orElse(next));
         if (!newAddress.equals(address)) {
             address = newAddress;
@@ -78,7 +79,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         queue.use(limits(newPolicy));
     }
 
-    void pauseChanged(Place key, Pause pause) {
+    void pauseChanged(IntegrationId key, Pause pause) {
         if (key.equals(address)) {
             apply(pause);
         } else if (key.receiver().equals(place.receiver()) && key.equals(address.ofTest())) {
@@ -119,11 +120,11 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
         queue.resume();
     }
 
-    Place place() {
+    IntegrationId place() {
         return place;
     }
 
-    Terms policy() {
+    DeliveryPolicy policy() {
         return policy;
     }
 
@@ -151,7 +152,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
 
     /// Whether every ready member has given up a notification since a time.
     boolean haveAllGivenUp(Instant since) {
-        return peers.telling().stream()
+        return peers.readySenders().stream()
                 .allMatch(member -> gaveUpAt(member).filter(since::isBefore).isPresent());
     }
 
@@ -176,28 +177,28 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     void attempted(
             Permit permit,
             Optional<String> target,
-            Delivery result,
+            SendResult result,
             Duration took,
             boolean recordsOnly) {
         spacing.ifPresent(calls ->
                 calls.finish(
-                        result instanceof Delivery.Delivered
-                                || (result instanceof Delivery.TryLater later
-                                        && later.perhapsTaken())));
+                        result instanceof SendResult.Delivered
+                                || (result instanceof SendResult.Retryable later
+                                        && later.inDoubt())));
         switch (result) {
-            case Delivery.Delivered _ -> {
+            case SendResult.Delivered _ -> {
                 if (!recordsOnly) {
                     health = health.succeeded(now(), took);
                     standing.succeeded(now());
                 }
                 permit.succeeded();
             }
-            case Delivery.Refused(var reason, String cause) -> {
+            case SendResult.Refused(var reason, String cause) -> {
                 health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
                 standing.failed(reason);
                 permit.rejected();
             }
-            case Delivery.TryLater(var pause, var reason, String cause, _) -> {
+            case SendResult.Retryable(var pause, var reason, String cause, _) -> {
                 if (!recordsOnly) {
                     health = health.failed(new Health.Failure(now(), reason.label(), cause), took);
                     standing.failed(reason);
@@ -205,7 +206,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
                 if (target.isPresent() && pause.isPositive()) {
                     pauseTarget(target.get(), pause);
                     permit.throttled();
-                } else if (reason == Delivery.Reason.RATE_LIMITED && !pause.isPositive()) {
+                } else if (reason == SendResult.FailureReason.RATE_LIMITED && !pause.isPositive()) {
                     permit.overRate();
                 } else {
                     permit.failed(pause);
@@ -233,7 +234,7 @@ final class DestinationState implements DestinationQueue.Owner<DeliveryRunner> {
     @Override
     public void permitGranted(List<DeliveryRunner> deliveries, Permit permit) {
         spacing.ifPresent(CallSpacing::reserve);
-        Sender.SharedPermit shared = sender.share(this, permit, deliveries.size());
+        SendExecutor.SharedPermit shared = sender.share(this, permit, deliveries.size());
         deliveries.forEach(runner -> runner.offer(shared));
     }
 

@@ -5,7 +5,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.GroupFlush;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.routing.Route;
 
 import java.time.Duration;
@@ -143,7 +143,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
     Map<String, Set<Alert>> failed(
             Collection<LogKey> undelivered, BiPredicate<String, String> hasGroup) {
         Map<String, Set<Alert>> failed = store.escalations().failed(hasGroup);
-        Reach reach = store.escalations().reach();
+        ReceiverGraph reach = store.escalations().reach();
         undelivered.stream()
                 .filter(key ->
                         reach.fallback(key.receiver()).isPresent()

@@ -3,7 +3,7 @@ package tocsin.notify;
 import tocsin.duration.Instants;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.Deliveries;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -53,7 +53,7 @@ record GroupDeliveries(
     private Optional<Instant> failedFrom(DeliveryTarget target, Instant due) {
         LogKey key = target.key();
         // Shadow mode puts attempts off without contacting anybody.
-        Optional<Letter> entry =
+        Optional<OutboxEntry> entry =
                 store.undelivered(key)
                         .filter(found ->
                                 !found.isAllResolved()
@@ -61,7 +61,7 @@ record GroupDeliveries(
         if (reachedNobody.test(key, due)) {
             return Optional.of(due);
         }
-        if (entry.filter(found -> found.state() == Letter.State.DEAD).isPresent()) {
+        if (entry.filter(found -> found.state() == OutboxEntry.State.DEAD).isPresent()) {
             return Optional.of(deadFrom(key, entry.get(), due));
         }
         return entry.filter(found -> found.attempts() > 0 || isDown.test(key))
@@ -70,7 +70,7 @@ record GroupDeliveries(
 
     /// A dead letter may come from one member's stale secret. It counts for the cluster once every
     /// ready member has given up, and until then it is a page that is being retried.
-    private Instant deadFrom(LogKey key, Letter entry, Instant due) {
+    private Instant deadFrom(LogKey key, OutboxEntry entry, Instant due) {
         if (!store.leases().hasReadyPeer()) {
             return due;
         }

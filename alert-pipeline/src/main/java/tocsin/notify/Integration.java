@@ -76,7 +76,7 @@ public record Integration(
 
     private record Substitute(Notifier to) implements Notifier {
         @Override
-        public Delivery send(SendRequest request) throws InterruptedException {
+        public SendResult send(SendRequest request) throws InterruptedException {
             return to.send(request);
         }
 

@@ -35,7 +35,7 @@ final class Mailbox implements Executor {
             draining = false;
             if (!tasks.isEmpty()) {
                 // A task threw. The other deliveries must still get their events.
-                loop.surely(this::drain);
+                loop.executeUnbounded(this::drain);
             }
         }
     }

@@ -3,8 +3,8 @@ package tocsin.notify;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.Receipts;
@@ -31,7 +31,7 @@ record MissedCalls(
         DeliveryStore store,
         TargetResolver targets,
         Function<String, List<Route>> liveRoutes,
-        Consumer<Letters.Entry> flush) {
+        Consumer<Outbox.Entry> flush) {
 
     /// Applies the outcome of a receipt. One member does this.
     void ended(Receipt receipt) {
@@ -52,13 +52,13 @@ record MissedCalls(
         store.outbox()
                 .failed(
                         key,
-                        new Letters.Failure(
-                                Letter.State.DEAD,
+                        new Outbox.Failure(
+                                OutboxEntry.State.DEAD,
                                 since.get(),
                                 1,
-                                Delivery.Reason.OTHER.label(),
+                                SendResult.FailureReason.OTHER.label(),
                                 receipt.text()),
-                        new Letters.Contents(lost, Set.of(), List.of()));
+                        new Outbox.Contents(lost, Set.of(), List.of()));
         if (since.get().equals(receipt.at())) {
             targets.fallback(key.receiver())
                     .ifPresent(fallback -> flushAt(key, since.get().plus(fallback.after())));
@@ -75,7 +75,7 @@ record MissedCalls(
                                         .of(key)
                                         .filter(_ -> since(key).isPresent())
                                         .ifPresent(entry ->
-                                                flush.accept(new Letters.Entry(key, entry))));
+                                                flush.accept(new Outbox.Entry(key, entry))));
     }
 
     /// Since when every call about alerts that still need attention has been missed. A call that

@@ -23,12 +23,12 @@ import tocsin.notify.delivery.DeliveryState;
 import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.Pauses;
-import tocsin.outbox.Place;
-import tocsin.outbox.Terms;
 import tocsin.quota.Quotas;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
@@ -56,13 +56,13 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The entry point of delivery. The dispatcher passes each flush of a group to [#tell], and
+/// The entry point of delivery. The dispatcher passes each flush of a group to [#submit], and
 /// [#flush] lists what happens to it. Confined to the pipeline's loop.
 ///
 /// A *target* is one integration of one receiver, for one group, and a [LogKey] names it. This
 /// class keeps a [DeliveryRunner] for each target with something to send, and turns flushes,
-/// reloads and replicated changes into events for those runners. [Letters] is the outbox, and a
-/// [Letter] one of its entries.
+/// reloads and replicated changes into events for those runners. [Outbox] is the outbox, and a
+/// [OutboxEntry] one of its entries.
 public final class Notifications {
     private final EventLoop loop;
     private final Peers peers;
@@ -72,7 +72,7 @@ public final class Notifications {
     private final DeliveryStore store;
     private final TargetResolver targets;
     private final Incidents incidents;
-    private final Sender sender;
+    private final SendExecutor sender;
     private final DestinationQueues queues;
     private final TeamRates<DeliveryRunner> teamRates;
     private final MissedCalls missedCalls;
@@ -97,26 +97,26 @@ public final class Notifications {
             Map<String, Receiver> receivers,
             Set<String> used,
             RouteLabels routeLabels,
-            OutboxTerms outbox) {}
+            DeliveryPolicies outbox) {}
 
     /// Dependencies.
     ///
     /// @param senders runs the blocking sends
     /// @param alerts the newest known version of an alert
     /// @param claims the replicated leases, with which one member at a time sends to a target
-    /// @param letters the outbox
+    /// @param outboxEntries the outbox
     /// @param deferred the mail that some recipients still lack
     /// @param deferredCodec gives the stored size of such a mail
     /// @param remembered how long resolved alerts are kept
-    /// @param chance the source of backoff jitter
+    /// @param random the source of backoff jitter
     /// @param peerStep `--cluster.peer-timeout`
-    public record Parts(
+    public record Dependencies(
             EventLoop loop,
             Executor senders,
             Peers peers,
             NotificationLog log,
             ReplicatedMap<LogKey, Claim> claims,
-            Letters letters,
+            Outbox outboxEntries,
             Pauses pauses,
             ReplicatedMap<LogKey, Notification> deferred,
             Codec<Notification> deferredCodec,
@@ -125,7 +125,7 @@ public final class Notifications {
             Recorder recorder,
             Function<Fingerprint, @Nullable Alert> alerts,
             Duration remembered,
-            RandomGenerator chance,
+            RandomGenerator random,
             Duration peerStep) {}
 
     /// What delivery asks of the rest of the pipeline.
@@ -134,42 +134,46 @@ public final class Notifications {
     /// @param resolutionHeldUntil until when an alert's resolved notification waits, while this
     ///   member has no majority
     public record Hooks(
-            Consumer<Letters.Entry> revive,
+            Consumer<Outbox.Entry> revive,
             Function<Alert, Instant> resolutionHeldUntil,
             Predicate<Alert> isSilenced) {}
 
     /// @param receiverNameInMetrics whether metrics have the label `receiver_name`
     public Notifications(
-            Parts parts,
+            Dependencies dependencies,
             Hooks hooks,
             Rules rules,
             PrometheusRegistry registry,
             boolean receiverNameInMetrics) {
         this.hooks = hooks;
-        this.loop = parts.loop();
-        this.peers = parts.peers();
-        this.random = parts.chance();
+        this.loop = dependencies.loop();
+        this.peers = dependencies.peers();
+        this.random = dependencies.random();
         this.mailbox = new Mailbox(loop);
         this.metrics = new NotifyMetrics(registry, receiverNameInMetrics);
         var leases =
                 new SendLeases(
-                        parts.claims(),
-                        parts.log(),
+                        dependencies.claims(),
+                        dependencies.log(),
                         peers,
                         loop,
-                        ClusterTiming.DEFAULT.withPeerTimeout(parts.peerStep()));
+                        ClusterTiming.DEFAULT.withPeerTimeout(dependencies.peerStep()));
         this.store =
                 new DeliveryStore(
                         loop,
-                        parts.log(),
-                        parts.letters(),
-                        new DeferredMail(peers, parts.deferred(), parts.deferredCodec(), registry),
+                        dependencies.log(),
+                        dependencies.outboxEntries(),
+                        new DeferredMail(
+                                peers,
+                                dependencies.deferred(),
+                                dependencies.deferredCodec(),
+                                registry),
                         leases,
-                        parts.escalations(),
-                        parts.alerts(),
-                        parts.remembered());
+                        dependencies.escalations(),
+                        dependencies.alerts(),
+                        dependencies.remembered());
         this.targets = new TargetResolver(store, rules, this::pendingSince);
-        this.incidents = new Incidents(store, targets, parts.recorder());
+        this.incidents = new Incidents(store, targets, dependencies.recorder());
         leases.rankCallsBy(key -> targets.followUp(key).flatMap(FollowUp::phone));
         store.escalations()
                 .follow(group ->
@@ -181,24 +185,27 @@ public final class Notifications {
                                 this::haveAllGivenUp,
                                 this::reachedNobody));
         this.sender =
-                new Sender(
+                new SendExecutor(
                         loop,
-                        parts.senders(),
+                        dependencies.senders(),
                         mailbox,
                         metrics,
-                        parts.letters().metrics(),
+                        dependencies.outboxEntries().metrics(),
                         this::accepted);
         this.missedCalls =
                 new MissedCalls(
-                        parts.replies().receipts(),
+                        dependencies.replies().receipts(),
                         store,
                         targets,
                         group -> liveRoutes.apply(group),
                         hooks.revive());
-        var alarms = new Alarms(store, targets, peers, hooks.isSilenced());
+        var alarms = new RingingAlarms(store, targets, peers, hooks.isSilenced());
         this.poller =
-                new ReceiptPoller(parts.replies(), alarms, missedCalls, sender, peers, targets);
-        this.queues = new DestinationQueues(sender, parts.pauses(), peers, parts.peerStep());
+                new ReceiptPoller(
+                        dependencies.replies(), alarms, missedCalls, sender, peers, targets);
+        this.queues =
+                new DestinationQueues(
+                        sender, dependencies.pauses(), peers, dependencies.peerStep());
         leases.rankLast(key -> queues.of(key).map(DestinationState::last).orElse(Set.of()));
         this.teamRates = new TeamRates<>(loop, () -> peers.live().size());
         this.orphans =
@@ -209,17 +216,17 @@ public final class Notifications {
                         this::hasGroup,
                         runners::containsKey,
                         (target, flush) -> offer(target, flush, _ -> {}));
-        this.recorder = new DeliveryEventRecorder(loop, parts.recorder(), metrics);
+        this.recorder = new DeliveryEventRecorder(loop, dependencies.recorder(), metrics);
         leases.watchPeers(key -> {
             orphans.watch(key);
             post(key, new DeliveryEvent.Changed());
         });
-        parts.letters().listen(this::entryChanged);
-        peers.watch(() -> loop.surely(() -> postAll(new DeliveryEvent.Changed())));
+        dependencies.outboxEntries().listen(this::entryChanged);
+        peers.watch(() -> loop.executeUnbounded(() -> postAll(new DeliveryEvent.Changed())));
         use(rules, () -> {});
     }
 
-    private void accepted(Place place, Ticket ticket, List<Notification> sent, Instant at) {
+    private void accepted(IntegrationId place, Ticket ticket, List<Notification> sent, Instant at) {
         poller.accepted(place, ticket, sent, at);
     }
 
@@ -303,7 +310,7 @@ public final class Notifications {
         incidents.open(this::hasOwnGroup);
         orphans.open();
         mailbox.execute(this::resumeDeferred);
-        peers.watch(() -> loop.surely(() -> mailbox.execute(this::resumeDeferred)));
+        peers.watch(() -> loop.executeUnbounded(() -> mailbox.execute(this::resumeDeferred)));
         poller.receipts().listen(this::receiptChanged);
     }
 
@@ -380,7 +387,7 @@ public final class Notifications {
     }
 
     /// Delivers a flush to its targets, and calls `done` once when all have finished.
-    public void tell(Flush flush, Consumer<Outcome> done) {
+    public void submit(Flush flush, Consumer<Outcome> done) {
         mailbox.execute(() -> flush(flush, done));
     }
 
@@ -427,12 +434,12 @@ public final class Notifications {
         DeliveryEvent event = new DeliveryEvent.Flushed();
         DeliveryRunner runner = runners.get(key);
         if (runner == null) {
-            Optional<Letter> entry =
+            Optional<OutboxEntry> entry =
                     store.undelivered(key).filter(found -> continues(found, flush.flush()));
             runner = start(target, flush, entry);
             event = entry.flatMap(Notifications::recovery).orElse(event);
         } else if (runner.pending().add(flush) && !runner.isDeferred()) {
-            store.outbox().metrics().merged(Place.of(key));
+            store.outbox().metrics().merged(IntegrationId.of(key));
             recorder.superseded(key);
         }
         runner.pending().addLate(late);
@@ -443,7 +450,7 @@ public final class Notifications {
     ///
     /// @param entry the outbox entry whose count of attempts and deadline the runner continues
     private DeliveryRunner start(
-            DeliveryTarget target, PendingFlush flush, Optional<Letter> entry) {
+            DeliveryTarget target, PendingFlush flush, Optional<OutboxEntry> entry) {
         LogKey key = target.key();
         RetryState retry =
                 entry.map(found -> new RetryState(found.since(), found.attempts()))
@@ -463,16 +470,16 @@ public final class Notifications {
 
     /// Whether a flush continues an outbox entry. It does not if the entry was given up, had only
     /// resolutions, and an alert fires again: a new outage must get a deadline of its own.
-    private boolean continues(Letter entry, Flush flush) {
-        return entry.state() != Letter.State.DEAD
+    private boolean continues(OutboxEntry entry, Flush flush) {
+        return entry.state() != OutboxEntry.State.DEAD
                 || !entry.isAllResolved()
                 || flush.alerts().stream().allMatch(alert -> alert.isResolved(loop.now()));
     }
 
     /// Returns the event that resumes the backoff, if a peer or an earlier process was already
     /// retrying this outbox entry.
-    private static Optional<DeliveryEvent> recovery(Letter entry) {
-        if (entry.state() != Letter.State.PENDING || entry.attempts() <= 0) {
+    private static Optional<DeliveryEvent> recovery(OutboxEntry entry) {
+        if (entry.state() != OutboxEntry.State.PENDING || entry.attempts() <= 0) {
             return Optional.empty();
         }
         var failure =
@@ -560,7 +567,7 @@ public final class Notifications {
     }
 
     /// Applies a change of an outbox entry. `ASKED` means that an operator has asked for a retry.
-    private void entryChanged(LogKey key, Letter entry) {
+    private void entryChanged(LogKey key, OutboxEntry entry) {
         orphans.watch(key);
         switch (entry.state()) {
             case ASKED -> mailbox.execute(() -> retry(key, entry));
@@ -570,12 +577,12 @@ public final class Notifications {
         checkSteps(key.group());
     }
 
-    private void retry(LogKey key, Letter entry) {
+    private void retry(LogKey key, OutboxEntry entry) {
         queues.of(key).ifPresent(DestinationState::resume);
         if (runners.containsKey(key)) {
             post(key, new DeliveryEvent.ManualRetry());
         } else {
-            hooks.revive().accept(new Letters.Entry(key, entry));
+            hooks.revive().accept(new Outbox.Entry(key, entry));
             orphans.check(key);
         }
     }
@@ -602,7 +609,7 @@ public final class Notifications {
         if (runner != null && !runner.isDeferred()) {
             return Optional.of(runner.state().retry().since());
         }
-        return store.undelivered(key).map(Letter::since);
+        return store.undelivered(key).map(OutboxEntry::since);
     }
 
     /// The groups for which this member took a lease and recorded no delivery, as after a crash.
@@ -633,7 +640,7 @@ public final class Notifications {
     }
 
     /// The fallback of a receiver.
-    public Optional<Terms.Fallback> fallback(String receiver) {
+    public Optional<DeliveryPolicy.Fallback> fallback(String receiver) {
         return targets.fallback(receiver);
     }
 
@@ -648,13 +655,13 @@ public final class Notifications {
     }
 
     /// Reports that a test message to an integration was delivered.
-    public void tested(Place place) {
+    public void tested(IntegrationId place) {
         queues.of(place).ifPresent(DestinationState::tested);
     }
 
     /// Whether this member goes last for an integration, because peers have delivered what it could
     /// not.
-    public boolean goesLast(Place place) {
+    public boolean goesLast(IntegrationId place) {
         return queues.of(place).filter(each -> each.last().contains(peers.self())).isPresent();
     }
 
@@ -669,7 +676,7 @@ public final class Notifications {
 
     /// Whether a receiver, or one that it escalates to, has or may have seen an alert firing and
     /// not resolved.
-    public boolean isOwed(String group, String receiver, Fingerprint alert) {
+    public boolean isOutstanding(String group, String receiver, Fingerprint alert) {
         return Stream.concat(
                         targets.primaries(group, receiver).stream(),
                         targets.escalations(group, receiver).stream())
@@ -711,7 +718,7 @@ public final class Notifications {
     }
 
     /// The outbox of the cluster.
-    public Letters letters() {
+    public Outbox outboxEntries() {
         return store.outbox();
     }
 
@@ -740,7 +747,7 @@ public final class Notifications {
         public void startFallback(LogKey key, Flush flush, List<Alert> late) {
             List<DeliveryTarget> fallbacks = targets.fallbacks(key.group(), key.receiver());
             if (!fallbacks.isEmpty()) {
-                store.outbox().metrics().fellBack(Place.of(key));
+                store.outbox().metrics().fellBack(IntegrationId.of(key));
             }
             fallbacks.forEach(target -> offerToFallback(target, flush, late));
         }

@@ -8,7 +8,7 @@ import java.util.Optional;
 public interface Notifier {
     /// Makes one attempt. Runs on its own virtual thread and may block until its timeout. Expected
     /// failures are returned, not thrown.
-    Delivery send(SendRequest request) throws InterruptedException;
+    SendResult send(SendRequest request) throws InterruptedException;
 
     /// Whether the target depends on the notification, as with a templated URL. Each target then
     /// has its own pauses and failure state, and groups are never combined in a digest.

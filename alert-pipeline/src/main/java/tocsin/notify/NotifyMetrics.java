@@ -120,7 +120,7 @@ public final class NotifyMetrics {
         requestsFailed.initLabelValues(labels(integration, receiver));
         latency.initLabelValues(labels(integration, receiver));
         inMinority.initLabelValues(integration);
-        for (Delivery.Reason reason : Delivery.Reason.values()) {
+        for (SendResult.FailureReason reason : SendResult.FailureReason.values()) {
             failed.initLabelValues(labels(integration, receiver, reason.label()));
         }
     }

@@ -2,7 +2,7 @@ package tocsin.notify;
 
 import tocsin.alert.Alert;
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxLimits;
 import tocsin.routing.Route;
 
@@ -90,7 +90,7 @@ final class OrphanSweeper {
 
     /// Delivers what is outstanding for a key, if it has no group.
     void check(LogKey key) {
-        Optional<Letter> entry = store.outbox().of(key);
+        Optional<OutboxEntry> entry = store.outbox().of(key);
         Optional<DeliveryTarget> target = targets.find(key);
         if (!open
                 || hasGroup.test(key)
@@ -101,7 +101,7 @@ final class OrphanSweeper {
             return;
         }
         Instant now = store.loop().now();
-        Optional<Letter> pending = entry.filter(Letter::isOpen);
+        Optional<OutboxEntry> pending = entry.filter(OutboxEntry::isOpen);
         List<Alert> alerts = outstanding(key, pending);
         if (alerts.isEmpty()
                 || (pending.isEmpty()
@@ -111,7 +111,7 @@ final class OrphanSweeper {
         Alert sample = alerts.getFirst();
         List<Route> routes = targets.routes(sample, key);
         // During a rollout, a peer with other routes may still have the group.
-        if (!routes.isEmpty() || peers.telling().size() == peers.live().size()) {
+        if (!routes.isEmpty() || peers.readySenders().size() == peers.live().size()) {
             Optional<Route> route =
                     routes.stream()
                             .filter(each -> each.receiver().equals(key.receiver()))
@@ -123,14 +123,16 @@ final class OrphanSweeper {
         }
     }
 
-    private boolean isLeftToOperator(LogKey key, Letter entry) {
+    private boolean isLeftToOperator(LogKey key, OutboxEntry entry) {
         boolean sentSince =
                 store.log().last(key).filter(last -> last.at().isAfter(entry.lastAt())).isPresent();
-        return entry.state() == Letter.State.DEAD
-                || (entry.state() == Letter.State.DROPPED && entry.isAllResolved() && !sentSince);
+        return entry.state() == OutboxEntry.State.DEAD
+                || (entry.state() == OutboxEntry.State.DROPPED
+                        && entry.isAllResolved()
+                        && !sentSince);
     }
 
-    private List<Alert> outstanding(LogKey key, Optional<Letter> entry) {
+    private List<Alert> outstanding(LogKey key, Optional<OutboxEntry> entry) {
         var ids = new TreeSet<>(store.snapshot(key).open());
         var alerts = new ArrayList<Alert>();
         entry.ifPresent(found -> {

@@ -11,13 +11,13 @@ public interface Peers extends ClusterView {
 
     /// The live members that are ready to send and have the same routing tree. This member need not
     /// be among them.
-    default List<String> telling() {
+    default List<String> readySenders() {
         return live();
     }
 
     /// The number of ready members that precede this one for a key. One that is not fit is last.
     default int rank(String key) {
-        List<String> ready = telling();
+        List<String> ready = readySenders();
         return isFit() ? RendezvousHash.rank(ready, self(), key) : ready.size();
     }
 

@@ -16,7 +16,7 @@ import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 import tocsin.receipt.Urgency;
 
 import java.time.Duration;
@@ -141,10 +141,10 @@ final class PendingNotification {
         Instant now = store.loop().now();
         Basis log = store.snapshot(key);
         Set<Fingerprint> open = log.open();
-        Optional<Letter> entry = store.outbox().of(key);
+        Optional<OutboxEntry> entry = store.outbox().of(key);
         // An alert in doubt is sent again as firing, unless its resolution is already under way.
         Set<Fingerprint> resolving =
-                entry.filter(Letter::isOpen).map(Letter::resolved).orElse(Set.of());
+                entry.filter(OutboxEntry::isOpen).map(OutboxEntry::resolved).orElse(Set.of());
         for (Fingerprint id : log.inDoubt()) {
             if (!resolving.contains(id)) {
                 due.add(id);
@@ -153,7 +153,7 @@ final class PendingNotification {
         if (integration.sendResolved() && store.recordReturned(key, repeatInterval())) {
             log = store.snapshot(key);
         }
-        entry.filter(Letter::isOpen).ifPresent(found -> due.addAll(found.firing()));
+        entry.filter(OutboxEntry::isOpen).ifPresent(found -> due.addAll(found.firing()));
         copies.keySet().removeIf(id -> !due.contains(id) && !open.contains(id));
         entry.ifPresent(
                 found -> found.ends().forEach(alert -> copies.put(alert.fingerprint(), alert)));
@@ -187,7 +187,7 @@ final class PendingNotification {
                                                         selection.resolved(),
                                                         repeatInterval(),
                                                         now))
-                                        .map(Letter::lastAt),
+                                        .map(OutboxEntry::lastAt),
                         store.escalations().acks()::ofAll);
 
         due.clear();

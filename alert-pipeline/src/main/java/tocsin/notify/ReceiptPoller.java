@@ -6,7 +6,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.Receipts;
@@ -37,7 +37,7 @@ final class ReceiptPoller {
 
     private final Receipts receipts;
     private final Replies replies;
-    private final Alarms alarms;
+    private final RingingAlarms alarms;
     private final MissedCalls missed;
     private final EventLoop loop;
     private final Executor threads;
@@ -51,7 +51,7 @@ final class ReceiptPoller {
     private final Set<String> failing = new HashSet<>();
 
     /// The receipts that wait for their turn, for each integration with a request in flight.
-    private final Map<Place, Queue<String>> waiting = new HashMap<>();
+    private final Map<IntegrationId, Queue<String>> waiting = new HashMap<>();
 
     /// A request to a provider.
     private interface Request {
@@ -60,9 +60,9 @@ final class ReceiptPoller {
 
     ReceiptPoller(
             Replies replies,
-            Alarms alarms,
+            RingingAlarms alarms,
             MissedCalls missed,
-            Sender sender,
+            SendExecutor sender,
             Peers peers,
             TargetResolver targets) {
         this.receipts = replies.receipts();
@@ -80,7 +80,7 @@ final class ReceiptPoller {
     }
 
     /// Stores the receipt of a request, unless it had no firing alert.
-    void accepted(Place place, Ticket ticket, List<Notification> parts, Instant at) {
+    void accepted(IntegrationId place, Ticket ticket, List<Notification> parts, Instant at) {
         var groups = new HashMap<String, Set<Fingerprint>>();
         Instant newest = Instant.EPOCH;
         for (Notification part : parts) {
@@ -136,7 +136,7 @@ final class ReceiptPoller {
         }
     }
 
-    private void next(Place place) {
+    private void next(IntegrationId place) {
         Queue<String> queue = Objects.requireNonNull(waiting.get(place));
         while (!queue.isEmpty()) {
             String key = queue.remove();
@@ -184,11 +184,11 @@ final class ReceiptPoller {
     }
 
     /// Returns false if no thread is free.
-    private boolean start(Place place, String key, Request request) {
+    private boolean start(IntegrationId place, String key, Request request) {
         try {
             threads.execute(() -> {
                 FollowUp.Result result = make(request);
-                loop.surely(() -> finish(place, key, result));
+                loop.executeUnbounded(() -> finish(place, key, result));
             });
             return true;
         } catch (RejectedExecutionException _) {
@@ -207,7 +207,7 @@ final class ReceiptPoller {
         }
     }
 
-    private void finish(Place place, String key, FollowUp.Result result) {
+    private void finish(IntegrationId place, String key, FollowUp.Result result) {
         switch (result) {
             case FollowUp.Pending _ -> failing.remove(key);
             case FollowUp.Failed(String cause) -> {

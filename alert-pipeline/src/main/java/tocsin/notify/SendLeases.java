@@ -86,7 +86,7 @@ final class SendLeases {
 
     /// Whether another member is ready to send.
     boolean hasReadyPeer() {
-        return peers.telling().stream().anyMatch(this::isLivePeer);
+        return peers.readySenders().stream().anyMatch(this::isLivePeer);
     }
 
     /// Calls back when a peer takes, renews or releases a lease.
@@ -104,7 +104,7 @@ final class SendLeases {
         if (demoted.isEmpty()) {
             return usual;
         }
-        List<String> order = RendezvousHash.order(peers.telling(), peers.self(), name);
+        List<String> order = RendezvousHash.order(peers.readySenders(), peers.self(), name);
         int own = order.indexOf(peers.self());
         if (demoted.contains(peers.self())) {
             List<String> after = order.subList(own, order.size());
@@ -146,7 +146,7 @@ final class SendLeases {
                 || !loop.now().isBefore(since.plus(timing.peerTimeout().multipliedBy(rank + 2L)))) {
             return false;
         }
-        return peers.telling().stream()
+        return peers.readySenders().stream()
                 .anyMatch(peer -> isLivePeer(peer) && peers.lag(peer).compareTo(farBehind) < 0);
     }
 

@@ -1,8 +1,8 @@
 package tocsin.notify;
 
+import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Pause;
 import tocsin.outbox.Pauses;
-import tocsin.outbox.Place;
 
 import java.time.Instant;
 import java.util.List;
@@ -21,20 +21,20 @@ final class Standing {
 
     private final Pauses pauses;
     private final String self;
-    private final Place address;
+    private final IntegrationId address;
     private int repairs;
 
     /// What the failure that no peer has repaired yet counts for; zero if there is none.
     private int unrepaired;
 
-    Standing(Pauses pauses, String self, Place address, Instant now) {
+    Standing(Pauses pauses, String self, IntegrationId address, Instant now) {
         this.pauses = pauses;
         this.self = self;
         this.address = address;
         succeeded(now);
     }
 
-    void failed(Delivery.Reason reason) {
+    void failed(SendResult.FailureReason reason) {
         unrepaired =
                 switch (reason) {
                     case RATE_LIMITED -> 0;

@@ -4,8 +4,8 @@ import tocsin.alert.Alert;
 import tocsin.incident.IncidentKey;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.Page;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Terms;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.receipt.FollowUp;
 import tocsin.routing.Route;
 
@@ -186,7 +186,7 @@ final class TargetResolver {
                 .findFirst();
     }
 
-    Optional<Terms.Fallback> fallback(String receiver) {
+    Optional<DeliveryPolicy.Fallback> fallback(String receiver) {
         return reach().fallback(receiver);
     }
 
@@ -194,7 +194,7 @@ final class TargetResolver {
         return reach().isPersonal(receiver);
     }
 
-    private Reach reach() {
+    private ReceiverGraph reach() {
         return store.escalations().reach();
     }
 

@@ -179,16 +179,17 @@ public final class Calendars {
                                 source.location(),
                                 today.minus(PAST),
                                 today.plus(Roster.HORIZON).plus(Duration.ofDays(1)));
-                loop.surely(() -> loaded(name, source, content));
+                loop.executeUnbounded(() -> loaded(name, source, content));
             } catch (IOException e) {
-                loop.surely(() -> failed(name, source, String.valueOf(e.getMessage())));
+                loop.executeUnbounded(() -> failed(name, source, String.valueOf(e.getMessage())));
             } catch (RuntimeException e) {
                 // Its message could quote the URL.
-                loop.surely(() -> failed(name, source, "unexpected " + e.getClass().getName()));
+                loop.executeUnbounded(
+                        () -> failed(name, source, "unexpected " + e.getClass().getName()));
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
             } finally {
-                loop.surely(() -> fetching.remove(name));
+                loop.executeUnbounded(() -> fetching.remove(name));
             }
         });
     }
@@ -263,7 +264,7 @@ public final class Calendars {
                                         "The calendar of %s cannot be read since %s: %s"
                                                 .formatted(
                                                         name,
-                                                        Notices.text(failure.since()),
+                                                        BuiltInAlerts.text(failure.since()),
                                                         failure.error()))));
         return problems;
     }

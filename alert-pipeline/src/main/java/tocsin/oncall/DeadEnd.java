@@ -24,7 +24,8 @@ public record DeadEnd(String receiver, String text) {
     /// The dead ends of a configuration.
     ///
     /// @param routed the receivers that routes name
-    public static List<DeadEnd> of(Reach reach, Set<String> routed, ProblemSettings problems) {
+    public static List<DeadEnd> of(
+            ReceiverGraph reach, Set<String> routed, ProblemSettings problems) {
         var found = new LinkedHashSet<DeadEnd>();
         BiConsumer<String, String> check =
                 (receiver, use) -> {
@@ -80,7 +81,8 @@ public record DeadEnd(String receiver, String text) {
 
     /// Each alone can be intended: a schedule for templates, or a receiver that discards. Together
     /// they suggest that the steps were lost.
-    private static List<DeadEnd> withoutSteps(Reach reach, Set<String> routed, Schedule unused) {
+    private static List<DeadEnd> withoutSteps(
+            ReceiverGraph reach, Set<String> routed, Schedule unused) {
         return routed.stream()
                 .filter(name -> reach.scopeOf(name).equals(unused.scope()))
                 .filter(name -> reach.discards(name) && !DISCARDS_ON_PURPOSE.matcher(name).find())

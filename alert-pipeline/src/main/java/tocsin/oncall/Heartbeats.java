@@ -48,7 +48,7 @@ public final class Heartbeats {
     private final ReplicatedMap<String, Entry> map;
     private final EventLoop loop;
     private final ClusterView cluster;
-    private final Notices notices;
+    private final BuiltInAlerts notices;
     private final OnCallMetrics metrics;
 
     /// The alerts that this member keeps firing.
@@ -79,7 +79,7 @@ public final class Heartbeats {
             Replication replication,
             EventLoop loop,
             ClusterView cluster,
-            Notices notices,
+            BuiltInAlerts notices,
             OnCallMetrics metrics) {
         this.metrics = metrics;
         this.map = replication.open(new HeartbeatSchema(), loop);
@@ -244,7 +244,7 @@ public final class Heartbeats {
                 if (firing.isPresent()
                         && status.lastPingAt()
                                 .filter(ping ->
-                                        !Notices.text(ping)
+                                        !BuiltInAlerts.text(ping)
                                                 .equals(
                                                         firing.get()
                                                                 .annotations()
@@ -274,12 +274,14 @@ public final class Heartbeats {
     }
 
     private static Labels annotations(Status status) {
-        String last = status.lastPingAt().map(Notices::text).orElse("never");
+        String last = status.lastPingAt().map(BuiltInAlerts::text).orElse("never");
         return Labels.of(
                 Map.of(
                         "summary",
                         "The heartbeat %s was due at %s"
-                                .formatted(status.heartbeat().name(), Notices.text(status.dueAt())),
+                                .formatted(
+                                        status.heartbeat().name(),
+                                        BuiltInAlerts.text(status.dueAt())),
                         "last_ping",
                         last));
     }

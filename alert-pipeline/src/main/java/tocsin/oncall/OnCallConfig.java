@@ -1,8 +1,8 @@
 package tocsin.oncall;
 
 import tocsin.labels.Scope;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /// The escalation steps and the section `on_call`, of the server and of teams.
 ///
-/// A [Terms] lists only the receiver and first time of the steps to fixed receivers. The steps here
-/// are complete, and take precedence.
+/// A [DeliveryPolicy] lists only the receiver and first time of the steps to fixed receivers. The
+/// steps here are complete, and take precedence.
 ///
 /// @param defaultSteps for the receivers that `steps` lacks
 /// @param steps by receiver
@@ -51,7 +51,7 @@ public record OnCallConfig(
     }
 
     /// The steps of a receiver.
-    public List<Step> stepsOf(String receiver, OutboxTerms terms) {
+    public List<Step> stepsOf(String receiver, DeliveryPolicies terms) {
         List<Step> own = steps.get(receiver);
         if (own != null) {
             return own;
@@ -111,10 +111,10 @@ public record OnCallConfig(
     }
 
     /// The server's delivery policies, with those of teams added.
-    public OutboxTerms addTeamPolicies(OutboxTerms server) {
+    public DeliveryPolicies addTeamPolicies(DeliveryPolicies server) {
         var all = new HashMap<>(server.byReceiver());
         teamPolicies.forEach(
                 (receiver, policy) -> all.put(receiver, policy.over(server.standard())));
-        return new OutboxTerms(server.standard(), all);
+        return new DeliveryPolicies(server.standard(), all);
     }
 }

@@ -18,7 +18,7 @@ public interface OnCallHost {
     void use(ProblemSettings problems);
 
     /// Whom the receivers reach. Thread-safe.
-    Reach reach();
+    ReceiverGraph reach();
 
     /// The dead ends of the configuration. Thread-safe.
     List<DeadEnd> deadEnds();
@@ -33,5 +33,5 @@ public interface OnCallHost {
     Rosters rosters();
 
     /// Stores the alerts about heartbeats and schedules.
-    Notices notices(String externalUrl);
+    BuiltInAlerts notices(String externalUrl);
 }

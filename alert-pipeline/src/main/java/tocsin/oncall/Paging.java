@@ -1,6 +1,6 @@
 package tocsin.oncall;
 
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ final class Paging {
 
     private static final int MAX_PAGES = 1_000;
 
-    private final Reach reach;
+    private final ReceiverGraph reach;
     private final Instant now;
     private final Deliveries deliveries;
     private final List<Page> pages = new ArrayList<>();
@@ -40,14 +40,18 @@ final class Paging {
     /// The receivers whose steps are being added. A page that leads back to one reaches nobody.
     private final Set<String> path = new HashSet<>();
 
-    private Paging(Reach reach, Instant now, Deliveries deliveries) {
+    private Paging(ReceiverGraph reach, Instant now, Deliveries deliveries) {
         this.reach = reach;
         this.now = now;
         this.deliveries = deliveries;
     }
 
     static Chain chain(
-            Reach reach, String receiver, Instant start, Instant now, Deliveries deliveries) {
+            ReceiverGraph reach,
+            String receiver,
+            Instant start,
+            Instant now,
+            Deliveries deliveries) {
         var paging = new Paging(reach, now, deliveries);
         Optional<Instant> failed = paging.addAll(receiver, start);
         paging.pages.sort(Comparator.comparing(Page::first));
@@ -76,7 +80,7 @@ final class Paging {
                             : deliveries.pendingSince(page.receiver(), page.first());
             if (since.isPresent()
                     || (failed.isPresent() && !(page.cause() instanceof Page.Routed))) {
-                var fallbacks = new LinkedHashSet<Terms.Fallback>();
+                var fallbacks = new LinkedHashSet<DeliveryPolicy.Fallback>();
                 reach.fallback(page.receiver()).ifPresent(fallbacks::add);
                 reach.fallback(receiver).ifPresent(fallbacks::add);
                 fallbacks.removeIf(to -> to.receiver().equals(page.receiver()));
@@ -88,7 +92,8 @@ final class Paging {
     }
 
     /// The outbox's fallback. One that has been notified since the covered page gets no repeat.
-    private Optional<Instant> addFallback(Terms.Fallback to, Page covered, Instant pendingSince) {
+    private Optional<Instant> addFallback(
+            DeliveryPolicy.Fallback to, Page covered, Instant pendingSince) {
         int known = pages.size();
         Optional<Instant> failed =
                 add(

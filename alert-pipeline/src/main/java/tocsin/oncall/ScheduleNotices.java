@@ -37,7 +37,7 @@ public final class ScheduleNotices {
     private final EventLoop loop;
     private final Rosters rosters;
     private final Function<Roster, List<ScheduleProblem>> problems;
-    private final Notices notices;
+    private final BuiltInAlerts notices;
 
     /// By schedule, as of the last check.
     private Map<String, Seen> seen = Map.of();
@@ -52,7 +52,7 @@ public final class ScheduleNotices {
             EventLoop loop,
             Rosters rosters,
             Function<Roster, List<ScheduleProblem>> problems,
-            Notices notices) {
+            BuiltInAlerts notices) {
         this.problems = problems;
         this.announced = replication.open(new AnnouncedSchema(), loop);
         this.loop = loop;

@@ -41,7 +41,7 @@ public record ScheduleProblem(Kind kind, String summary) {
                                                         roster.schedule().name(),
                                                         at.equals(now)
                                                                 ? "now"
-                                                                : "from " + Notices.text(at),
+                                                                : "from " + BuiltInAlerts.text(at),
                                                         roster.schedule().fallback()))));
         Instant until = now.plus(LOOKAHEAD);
         Stream<String> inCalendar =

@@ -1,17 +1,17 @@
 package tocsin.oncall;
 
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.util.List;
 import java.util.Optional;
 
 /// What a team has set for one of its receivers. The rest comes from the server's defaults.
 public record TeamPolicy(
-        Optional<Terms.Rate> rate,
-        Optional<Terms.Fallback> fallback,
-        Optional<List<Terms.Escalation>> escalations) {
-    Terms over(Terms defaults) {
-        return new Terms(
+        Optional<DeliveryPolicy.Rate> rate,
+        Optional<DeliveryPolicy.Fallback> fallback,
+        Optional<List<DeliveryPolicy.Escalation>> escalations) {
+    DeliveryPolicy over(DeliveryPolicy defaults) {
+        return new DeliveryPolicy(
                 rate.or(defaults::rate),
                 defaults.atOnce(),
                 defaults.deadline(),

@@ -11,7 +11,7 @@ import java.util.Map;
 public final class OutboxMetrics {
     private static final String[] PLACE = {"receiver", "integration"};
 
-    private final Gauge letters;
+    private final Gauge outboxEntries;
     private final Gauge queued;
     private final Gauge paused;
     private final Counter merged;
@@ -24,7 +24,7 @@ public final class OutboxMetrics {
 
     /// Registers the metrics.
     OutboxMetrics(PrometheusRegistry registry) {
-        letters =
+        outboxEntries =
                 Gauge.builder()
                         .name("tocsin_outbox_entries")
                         .help("Undelivered notifications in the cluster, by state.")
@@ -59,13 +59,13 @@ public final class OutboxMetrics {
                 .register(registry);
     }
 
-    void count(Place place, Letter entry, int change) {
+    void count(IntegrationId place, OutboxEntry entry, int change) {
         if (entry.isOpen()) {
             String state = entry.state().word();
             String series = place.receiver() + "\n" + place.integration() + "\n" + state;
             int now = counts.merge(series, change, Integer::sum);
-            letters.labelValues(place.receiver(), place.integration(), state).set(now);
-            dead += entry.state() == Letter.State.DEAD ? change : 0;
+            outboxEntries.labelValues(place.receiver(), place.integration(), state).set(now);
+            dead += entry.state() == OutboxEntry.State.DEAD ? change : 0;
         }
     }
 
@@ -74,24 +74,24 @@ public final class OutboxMetrics {
     }
 
     /// Shows the state of a destination's queue.
-    public void queueChanged(Place place, int size, boolean isPaused) {
+    public void queueChanged(IntegrationId place, int size, boolean isPaused) {
         queued.labelValues(place.receiver(), place.integration()).set(size);
         paused.labelValues(place.receiver(), place.integration()).set(isPaused ? 1 : 0);
     }
 
     /// Counts a flush that superseded an undelivered one.
-    public void merged(Place place) {
+    public void merged(IntegrationId place) {
         merged.labelValues(place.receiver(), place.integration()).inc();
     }
 
     /// Counts a delivered digest.
-    public void digested(Place place, int groups) {
+    public void digested(IntegrationId place, int groups) {
         digests.labelValues(place.receiver(), place.integration()).inc();
         digested.labelValues(place.receiver(), place.integration()).inc(groups);
     }
 
     /// Counts a group that was passed to a fallback receiver.
-    public void fellBack(Place place) {
+    public void fellBack(IntegrationId place) {
         fallbacks.labelValues(place.receiver(), place.integration()).inc();
     }
 

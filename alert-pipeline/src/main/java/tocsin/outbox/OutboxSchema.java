@@ -5,7 +5,7 @@ import tocsin.alerts.AlertSchema;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
-import tocsin.outbox.Letter.State;
+import tocsin.outbox.OutboxEntry.State;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
@@ -20,7 +20,7 @@ import java.util.Set;
 
 /// The replicated map `outbox`. The newest write wins. Settled entries are kept for an hour, so
 /// that a returning member does not restore them.
-public final class OutboxSchema implements MapSchema<LogKey, Letter> {
+public final class OutboxSchema implements MapSchema<LogKey, OutboxEntry> {
     /// The retention of open entries, which exceeds any deadline.
     public static final Duration KEEP_OPEN = Duration.ofDays(14);
 
@@ -39,7 +39,7 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
     }
 
     @Override
-    public Codec<Letter> values() {
+    public Codec<OutboxEntry> values() {
         return new Values();
     }
 
@@ -49,14 +49,14 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
     }
 
     @Override
-    public Instant expiresAt(LogKey key, Letter entry) {
+    public Instant expiresAt(LogKey key, OutboxEntry entry) {
         boolean settled = entry.state() == State.SETTLED;
         return entry.lastAt().plus(settled ? KEEP_SETTLED : KEEP_OPEN);
     }
 
-    private static final class Values implements Codec<Letter> {
+    private static final class Values implements Codec<OutboxEntry> {
         @Override
-        public byte[] encode(Letter entry) {
+        public byte[] encode(OutboxEntry entry) {
             var fields =
                     new FieldWriter(VERSION)
                             .text(entry.state().name())
@@ -76,10 +76,10 @@ public final class OutboxSchema implements MapSchema<LogKey, Letter> {
         }
 
         @Override
-        public Letter decode(byte[] bytes) {
+        public OutboxEntry decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
             var entry =
-                    new Letter(
+                    new OutboxEntry(
                             State.valueOf(fields.text()),
                             fields.instant(),
                             fields.instant(),

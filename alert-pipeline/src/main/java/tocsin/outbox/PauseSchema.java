@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 /// The replicated map `pauses`; the newest write wins.
-public final class PauseSchema implements MapSchema<Place, Pause> {
+public final class PauseSchema implements MapSchema<IntegrationId, Pause> {
     private static final int VERSION = 1;
 
     /// Longer than any pause, so that a returning member still receives it.
@@ -21,7 +21,7 @@ public final class PauseSchema implements MapSchema<Place, Pause> {
     }
 
     @Override
-    public Codec<Place> keys() {
+    public Codec<IntegrationId> keys() {
         return new Keys();
     }
 
@@ -31,13 +31,13 @@ public final class PauseSchema implements MapSchema<Place, Pause> {
     }
 
     @Override
-    public Instant expiresAt(Place place, Pause pause) {
+    public Instant expiresAt(IntegrationId place, Pause pause) {
         return pause.at().plus(KEPT);
     }
 
-    private static final class Keys implements Codec<Place> {
+    private static final class Keys implements Codec<IntegrationId> {
         @Override
-        public byte[] encode(Place place) {
+        public byte[] encode(IntegrationId place) {
             return new FieldWriter(VERSION)
                     .text(place.receiver())
                     .text(place.integration())
@@ -46,9 +46,9 @@ public final class PauseSchema implements MapSchema<Place, Pause> {
         }
 
         @Override
-        public Place decode(byte[] bytes) {
+        public IntegrationId decode(byte[] bytes) {
             var fields = new FieldReader(bytes, VERSION);
-            var place = new Place(fields.text(), fields.text(), (int) fields.number());
+            var place = new IntegrationId(fields.text(), fields.text(), (int) fields.number());
             fields.end();
             return place;
         }

@@ -16,21 +16,21 @@ import java.util.stream.Stream;
 
 /// The replicated pauses and outages of destinations. Confined to the loop of its map.
 public final class Pauses {
-    private final ReplicatedMap<Place, Pause> map;
+    private final ReplicatedMap<IntegrationId, Pause> map;
 
     /// This member's pauses of targets, whose entries a peer may overwrite.
-    private final Map<Place, Pause> ownTargets = new HashMap<>();
+    private final Map<IntegrationId, Pause> ownTargets = new HashMap<>();
 
-    private final Set<Place> down = new HashSet<>();
+    private final Set<IntegrationId> down = new HashSet<>();
 
     /// Wraps the recovered map.
-    public Pauses(ReplicatedMap<Place, Pause> map) {
+    public Pauses(ReplicatedMap<IntegrationId, Pause> map) {
         this.map = map;
         map.forEach((place, pause) -> index(place, pause.down()));
         map.watch((place, _, after) -> index(place, after.filter(Pause::down).isPresent()));
     }
 
-    private void index(Place place, boolean isDown) {
+    private void index(IntegrationId place, boolean isDown) {
         if (isDown) {
             down.add(place);
         } else {
@@ -44,34 +44,34 @@ public final class Pauses {
     }
 
     /// Adds a listener for local and replicated changes.
-    public void listen(BiConsumer<Place, Pause> listener) {
+    public void listen(BiConsumer<IntegrationId, Pause> listener) {
         map.watch((place, _, after) -> after.ifPresent(pause -> listener.accept(place, pause)));
     }
 
     /// Visits all entries.
-    public void forEach(BiConsumer<Place, Pause> visitor) {
+    public void forEach(BiConsumer<IntegrationId, Pause> visitor) {
         map.forEach(visitor);
     }
 
     /// The state of a destination.
-    public Optional<Pause> of(Place place) {
+    public Optional<Pause> of(IntegrationId place) {
         return map.get(place);
     }
 
     /// Whether a member has written the state of a destination.
-    public boolean isFrom(Place place, String member) {
+    public boolean isFrom(IntegrationId place, String member) {
         return map.versioned(place)
                 .filter(each -> each.stamp().member().equals(member))
                 .isPresent();
     }
 
     /// Replaces the state of a destination.
-    public void write(Place place, Pause pause) {
+    public void write(IntegrationId place, Pause pause) {
         map.put(place, pause);
     }
 
     /// Pauses one target of a templated destination.
-    public void pauseTarget(Place place, String target, Instant now, Duration pause) {
+    public void pauseTarget(IntegrationId place, String target, Instant now, Duration pause) {
         var own = new Pause(now, now.plus(pause), false);
         ownTargets.values().removeIf(each -> each.until().isBefore(now));
         ownTargets.put(place.withTarget(target), own);
@@ -83,8 +83,13 @@ public final class Pauses {
     ///
     /// @param ofPeer how long a pause holds a member that was not asked for it
     public Duration targetPause(
-            Place place, String target, String self, Duration ofPeer, Instant since, Instant now) {
-        Place key = place.withTarget(target);
+            IntegrationId place,
+            String target,
+            String self,
+            Duration ofPeer,
+            Instant since,
+            Instant now) {
+        IntegrationId key = place.withTarget(target);
         Pause own = ownTargets.get(key);
         Optional<Pause> shared =
                 of(key).map(pause -> isFrom(key, self) ? pause : pause.atMost(ofPeer));

@@ -5,8 +5,8 @@ import tocsin.alerts.AlertStore;
 import tocsin.cluster.ClusterTiming;
 import tocsin.duration.Instants;
 import tocsin.loop.EventLoop;
-import tocsin.loop.Heartbeat;
-import tocsin.notify.Duty;
+import tocsin.loop.PauseDetector;
+import tocsin.notify.SenderReadiness;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ final class AlertExpiryGrace {
     private final EventLoop loop;
     private final AlertStore alerts;
     private final Predicate<Alert> needsResolution;
-    private final Duty duty;
+    private final SenderReadiness readiness;
     private final OutageRecovery recovery;
     private final Supplier<Duration> resolveTimeout;
 
@@ -33,13 +33,13 @@ final class AlertExpiryGrace {
             EventLoop loop,
             AlertStore alerts,
             Predicate<Alert> needsResolution,
-            Duty duty,
+            SenderReadiness readiness,
             OutageRecovery recovery,
             Supplier<Duration> resolveTimeout) {
         this.loop = loop;
         this.alerts = alerts;
         this.needsResolution = needsResolution;
-        this.duty = duty;
+        this.readiness = readiness;
         this.recovery = recovery;
         this.resolveTimeout = resolveTimeout;
     }
@@ -48,9 +48,9 @@ final class AlertExpiryGrace {
     /// member has that of its earlier process, so it decides again then.
     void begin() {
         Instant synced = loop.now().plus(ClusterTiming.DEFAULT.syncTimeout());
-        duty.watch(() -> {
+        readiness.watch(() -> {
             if (loop.now().isBefore(synced)) {
-                loop.surely(this::renew);
+                loop.executeUnbounded(this::renew);
             }
         });
         renew();
@@ -58,7 +58,7 @@ final class AlertExpiryGrace {
                 .isEmpty()) {
             alerts.clockSetBack();
         }
-        beat(new Heartbeat(loop), loop.now());
+        beat(new PauseDetector(loop), loop.now());
     }
 
     private void renew() {
@@ -69,11 +69,11 @@ final class AlertExpiryGrace {
                         alert.refreshDueAt().isBefore(now)
                                 && !OutageRecovery.endedLongAgo(alert, now)
                                 && needsResolution.test(alert)
-                                && !duty.wouldHaveHeard(alert),
+                                && !readiness.wouldHaveHeard(alert),
                 now.plus(resolveTimeout.get()));
     }
 
-    private void beat(Heartbeat heart, Instant last) {
+    private void beat(PauseDetector heart, Instant last) {
         Instant now = loop.now();
         if (heart.isMissed()) {
             renew();

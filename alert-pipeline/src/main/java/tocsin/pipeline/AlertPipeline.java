@@ -29,7 +29,6 @@ import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
-import tocsin.notify.Duty;
 import tocsin.notify.Flush;
 import tocsin.notify.Muting;
 import tocsin.notify.Muting.Cause;
@@ -37,14 +36,15 @@ import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.notify.SenderReadiness;
+import tocsin.oncall.BuiltInAlerts;
 import tocsin.oncall.DeadEnd;
-import tocsin.oncall.Notices;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Rosters;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.Pauses;
 import tocsin.problem.ProblemSettings;
 import tocsin.quota.Limit;
@@ -91,7 +91,7 @@ public final class AlertPipeline {
     private final Escalations escalations;
     private final Rosters rosters;
     private final Receipts receipts;
-    private final Duty duty;
+    private final SenderReadiness readiness;
     private final Notifications notifications;
     private final Dispatcher dispatcher;
     private final CycleChoices choices;
@@ -111,7 +111,7 @@ public final class AlertPipeline {
     private OnCallConfig onCall = OnCallConfig.NONE;
     private boolean silencesChanged;
     private Inhibitor inhibitor;
-    private Calendar calendar;
+    private TimeIntervalMuting calendar;
     private final Views views;
     private Consumer<Alert> arrivals = _ -> {};
 
@@ -119,29 +119,29 @@ public final class AlertPipeline {
     ///
     /// @param senders runs the blocking sends
     /// @param ids generates silence IDs
-    /// @param chance the source of backoff jitter
-    public record Parts(
+    /// @param random the source of backoff jitter
+    public record Dependencies(
             EventLoop loop,
             Executor senders,
             Replication replication,
             Peers peers,
             History history,
             Supplier<String> ids,
-            RandomGenerator chance) {}
+            RandomGenerator random) {}
 
     /// Creates a pipeline with the state that its replicated maps have recovered. It sends nothing
     /// before [#open].
     public AlertPipeline(
-            Parts parts,
+            Dependencies dependencies,
             PipelineSettings settings,
             PipelineConfig config,
             PrometheusRegistry registry) {
-        this.loop = parts.loop();
-        this.history = parts.history();
+        this.loop = dependencies.loop();
+        this.history = dependencies.history();
         this.groupLimit = settings.maxGroups();
         this.config = config;
-        this.calendar = new Calendar(config.timeIntervals());
-        var maps = PipelineMaps.open(parts.replication(), settings, pool, loop);
+        this.calendar = new TimeIntervalMuting(config.timeIntervals());
+        var maps = PipelineMaps.open(dependencies.replication(), settings, pool, loop);
 
         recorder = new Recorder(history);
         input = new InputRecorder(loop, recorder);
@@ -150,38 +150,43 @@ public final class AlertPipeline {
                 new AlertStore(
                         maps.alerts(),
                         loop,
-                        parts.peers().self(),
+                        dependencies.peers().self(),
                         new AlertLimits(settings.alerts(), registry),
                         pool,
                         new AlertObserver());
-        silences = newSilences(maps, parts, settings);
+        silences = newSilences(maps, dependencies, settings);
         log = newLog(maps, settings, registry);
         acks = new Acknowledgements(maps.acks(), loop, alerts::get, recorder);
-        rosters = new Rosters(maps.overrides(), loop::now, parts.ids());
+        rosters = new Rosters(maps.overrides(), loop::now, dependencies.ids());
         escalations = new Escalations(maps.incidents(), acks, rosters, newReach(), loop);
         receipts = new Receipts(maps.receipts(), loop, recorder, registry);
-        duty = new Duty(parts.peers(), maps.shifts(), loop, config.route());
+        readiness = new SenderReadiness(dependencies.peers(), maps.shifts(), loop, config.route());
         choices = new CycleChoices(maps.choices(), loop::now);
         late =
                 new LateAlerts(
                         loop,
-                        parts.replication(),
+                        dependencies.replication(),
                         settings.keepResolved(),
                         settings.alerts().memory(),
                         this::isSource,
                         registry);
         isolation =
                 new IsolationHold(
-                        loop, alerts, duty, this::needsResolution, this::resolveTimeout, registry);
+                        loop,
+                        alerts,
+                        readiness,
+                        this::needsResolution,
+                        this::resolveTimeout,
+                        registry);
         inhibitor = inhibitor(config);
-        notifications = newNotifications(maps, parts, settings, registry);
+        notifications = newNotifications(maps, dependencies, settings, registry);
         mutes = new CurrentMutes(loop::now, this::current, silences, notifications, this::reach);
-        var outages = new Outages(maps.uptime(), loop, parts.replication().restoredFrom());
-        returning = new ReturningAlerts(loop, duty, alerts, outages, notifications);
+        var outages = new Outages(maps.uptime(), loop, dependencies.replication().restoredFrom());
+        returning = new ReturningAlerts(loop, readiness, alerts, outages, notifications);
         dispatcher = newDispatcher(maps, settings, registry);
         recovery =
                 new OutageRecovery(
-                        new OutageRecovery.Parts(
+                        new OutageRecovery.Dependencies(
                                 loop,
                                 alerts,
                                 notifications,
@@ -190,7 +195,9 @@ public final class AlertPipeline {
                                 this::config));
         views =
                 new Views(
-                        loop, new Views.Parts(alerts, silences, dispatcher, mutes), this::current);
+                        loop,
+                        new Views.Dependencies(alerts, silences, dispatcher, mutes),
+                        this::current);
         metrics =
                 new PipelineMetrics(
                         registry, loop, views, config, settings.metricLabels().groupKey());
@@ -198,8 +205,8 @@ public final class AlertPipeline {
 
         // A real cycle: muting needs the late alerts, and they need the dispatcher.
         late.connect(
-                new LateAlerts.Parts(
-                        duty,
+                new LateAlerts.Dependencies(
+                        readiness,
                         alerts,
                         silences,
                         choices,
@@ -218,15 +225,15 @@ public final class AlertPipeline {
     }
 
     /// Whom each receiver reaches under the current configuration.
-    private Reach newReach() {
-        return new Reach(
+    private ReceiverGraph newReach() {
+        return new ReceiverGraph(
                 ConfiguredReach.integrations(config.receivers()),
                 config.outbox(),
                 onCall,
                 rosters::get);
     }
 
-    private Reach reach() {
+    private ReceiverGraph reach() {
         return escalations.reach();
     }
 
@@ -248,7 +255,8 @@ public final class AlertPipeline {
         return !silences.muting(alert.labels(), loop.now()).isEmpty();
     }
 
-    private Silences newSilences(PipelineMaps maps, Parts parts, PipelineSettings settings) {
+    private Silences newSilences(
+            PipelineMaps maps, Dependencies dependencies, PipelineSettings settings) {
         maps.silences()
                 .watch((_, _, after) -> {
                     after.ifPresent(input::silence);
@@ -258,7 +266,11 @@ public final class AlertPipeline {
                 new SilenceLimits(
                         settings.maxSilences(), settings.maxSilenceBytes(), settings.retention());
         return new Silences(
-                maps.silences(), loop, parts.ids(), limits, alert -> alerts.tracked(alert) != null);
+                maps.silences(),
+                loop,
+                dependencies.ids(),
+                limits,
+                alert -> alerts.tracked(alert) != null);
     }
 
     private NotificationLog newLog(
@@ -283,17 +295,17 @@ public final class AlertPipeline {
 
     private Notifications newNotifications(
             PipelineMaps maps,
-            Parts parts,
+            Dependencies dependencies,
             PipelineSettings settings,
             PrometheusRegistry registry) {
         return new Notifications(
-                new Notifications.Parts(
+                new Notifications.Dependencies(
                         loop,
-                        parts.senders(),
-                        duty,
+                        dependencies.senders(),
+                        readiness,
                         log,
                         maps.claims(),
-                        new Letters(maps.outbox(), loop, registry),
+                        new Outbox(maps.outbox(), loop, registry),
                         new Pauses(maps.pauses()),
                         maps.deferred(),
                         new DeferredSchema().values(),
@@ -302,7 +314,7 @@ public final class AlertPipeline {
                         recorder,
                         alerts::get,
                         settings.keepResolved(),
-                        parts.chance(),
+                        dependencies.random(),
                         settings.peerStep()),
                 new Notifications.Hooks(
                         this::revive, isolation::resolutionWaitsUntil, this::isSilenced),
@@ -314,14 +326,14 @@ public final class AlertPipeline {
     private Dispatcher newDispatcher(
             PipelineMaps maps, PipelineSettings settings, PrometheusRegistry registry) {
         return new Dispatcher(
-                new Dispatcher.Parts(
+                new Dispatcher.Dependencies(
                         loop,
                         alerts,
                         maps.groups(),
                         notifications,
-                        duty,
+                        readiness,
                         recorder,
-                        notifications::isOwed,
+                        notifications::isOutstanding,
                         mutes,
                         settings.maxGroups()),
                 new Dispatcher.FlushHooks(this::admit, late::heldEnd, this::prepareMuting),
@@ -341,7 +353,7 @@ public final class AlertPipeline {
         }
 
         @Override
-        public Reach reach() {
+        public ReceiverGraph reach() {
             return AlertPipeline.this.reach();
         }
 
@@ -394,20 +406,20 @@ public final class AlertPipeline {
                         loop,
                         alerts,
                         this::needsResolution,
-                        duty,
+                        readiness,
                         recovery,
                         () -> config.resolveTimeout())
                 .begin();
         isolation.begin();
-        duty.begin();
+        readiness.begin();
         lostRouting.begin(config.route(), reach());
         dispatcher.open();
         var unfinished = new HashSet<>(notifications.unfinished());
         var needsResolution = new ArrayList<Alert>();
-        for (Letters.Entry entry : notifications.letters().open()) {
-            if (entry.letter().state() != Letter.State.DEAD) {
+        for (Outbox.Entry entry : notifications.outboxEntries().open()) {
+            if (entry.outboxEntry().state() != OutboxEntry.State.DEAD) {
                 unfinished.add(entry.key().group());
-                needsResolution.addAll(entry.letter().ends());
+                needsResolution.addAll(entry.outboxEntry().ends());
             }
         }
         dispatcher.revive(unfinished, needsResolution);
@@ -416,8 +428,8 @@ public final class AlertPipeline {
         escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
     }
 
-    private void revive(Letters.Entry entry) {
-        dispatcher.revive(Set.of(entry.key().group()), entry.letter().ends());
+    private void revive(Outbox.Entry entry) {
+        dispatcher.revive(Set.of(entry.key().group()), entry.outboxEntry().ends());
     }
 
     /// Replaces the configuration.
@@ -425,10 +437,10 @@ public final class AlertPipeline {
         config = newConfig;
         escalations.use(newReach());
         lostRouting.changed(config.route(), reach(), views::firing);
-        duty.use(newConfig.route());
+        readiness.use(newConfig.route());
         views.reloaded();
         inhibitor = inhibitor(newConfig);
-        calendar = new Calendar(newConfig.timeIntervals());
+        calendar = new TimeIntervalMuting(newConfig.timeIntervals());
         notifications.use(rules(), () -> dispatcher.use(newConfig.route()));
         metrics.configured(newConfig);
     }
@@ -576,7 +588,7 @@ public final class AlertPipeline {
     private boolean needsResolution(Alert alert) {
         return config.route().match(alert.labels()).stream()
                 .anyMatch(route ->
-                        notifications.isOwed(
+                        notifications.isOutstanding(
                                 notifications.groupKey(route, alert),
                                 route.receiver(),
                                 alert.fingerprint()));
@@ -639,7 +651,7 @@ public final class AlertPipeline {
         for (Route route : config.route().match(alert.labels())) {
             String group = notifications.groupKey(route, alert);
 
-            if (!notifications.isOwed(group, route.receiver(), id)) {
+            if (!notifications.isOutstanding(group, route.receiver(), id)) {
                 dispatcher.flushEarly(group, loop.now().plus(route.groupWait()));
             }
         }
@@ -722,7 +734,7 @@ public final class AlertPipeline {
         }
 
         @Override
-        public Reach reach() {
+        public ReceiverGraph reach() {
             return AlertPipeline.this.reach();
         }
 
@@ -747,8 +759,8 @@ public final class AlertPipeline {
         }
 
         @Override
-        public Notices notices(String externalUrl) {
-            return new Notices(
+        public BuiltInAlerts notices(String externalUrl) {
+            return new BuiltInAlerts(
                     loop,
                     AlertPipeline.this::flushDelay,
                     alerts::get,

@@ -4,8 +4,8 @@ import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
 import tocsin.oncall.DeadEnd;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
-import tocsin.outbox.OutboxTerms;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.problem.ProblemSettings;
 import tocsin.routing.Route;
 
@@ -15,13 +15,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/// Gives [Reach] the receivers and routes of a configuration.
+/// Gives [ReceiverGraph] the receivers and routes of a configuration.
 public final class ConfiguredReach {
     private ConfiguredReach() {}
 
     /// From files alone, and so without overrides and the events of calendars.
-    public static Reach offline(List<Receiver> receivers, OutboxTerms terms, OnCallConfig onCall) {
-        return Reach.offline(integrations(receivers), terms, onCall);
+    public static ReceiverGraph offline(
+            List<Receiver> receivers, DeliveryPolicies terms, OnCallConfig onCall) {
+        return ReceiverGraph.offline(integrations(receivers), terms, onCall);
     }
 
     /// The types of each receiver's integrations.
@@ -44,7 +45,8 @@ public final class ConfiguredReach {
     }
 
     /// What is meant to notify a person and cannot. A start warns of each.
-    public static List<DeadEnd> deadEnds(Route tree, Reach reach, ProblemSettings problems) {
+    public static List<DeadEnd> deadEnds(
+            Route tree, ReceiverGraph reach, ProblemSettings problems) {
         return DeadEnd.of(reach, routed(tree), problems);
     }
 }

@@ -5,7 +5,7 @@ import tocsin.dispatch.Mutes;
 import tocsin.inhibit.CycleChoices.Prospect;
 import tocsin.labels.Labels;
 import tocsin.notify.Notifications;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.routing.Route;
 import tocsin.silence.Silences;
 
@@ -19,7 +19,7 @@ record CurrentMutes(
         Supplier<Views.Current> current,
         Silences silences,
         Notifications notifications,
-        Supplier<Reach> reach)
+        Supplier<ReceiverGraph> reach)
         implements Mutes {
     @Override
     public boolean isSuppressed(Alert alert) {
@@ -41,7 +41,7 @@ record CurrentMutes(
         boolean hasOpenRoute = false;
         for (Route route : current.get().config().route().match(alert.labels())) {
             String group = notifications.groupKey(route, alert);
-            if (notifications.isOwed(group, route.receiver(), alert.fingerprint())) {
+            if (notifications.isOutstanding(group, route.receiver(), alert.fingerprint())) {
                 return Prospect.NOTIFIED;
             }
             hasOpenRoute |=

@@ -26,10 +26,10 @@ import tocsin.notify.lease.PeerWait;
 import tocsin.notify.plan.SkipReason;
 import tocsin.oncall.Deliveries;
 import tocsin.oncall.Page;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Letter;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.DeliveryStatus.Rank;
-import tocsin.pipeline.Explanation.LastTold;
+import tocsin.pipeline.Explanation.LastNotification;
 import tocsin.reason.Reason;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.Receipts;
@@ -156,7 +156,7 @@ final class Explainer {
                 snapshot.stream()
                         .flatMap(found -> found.alerts().stream())
                         .anyMatch(each -> each.labels().equals(alert.labels()));
-        Calendar calendar = sources.current().calendar();
+        TimeIntervalMuting calendar = sources.current().calendar();
         String inactive = calendar.why(route, now);
         var group =
                 new Membership(
@@ -230,9 +230,9 @@ final class Explainer {
     }
 
     /// The fallback, the receivers that the steps lead to, and those that they led to earlier.
-    private List<Explanation.Ear> escalations(Membership group) {
+    private List<Explanation.IntegrationStatus> escalations(Membership group) {
         String primary = group.route().receiver();
-        Reach reach = sources.escalations().reach();
+        ReceiverGraph reach = sources.escalations().reach();
         Optional<Instant> start = start(group);
         var first = new LinkedHashMap<String, Page>();
         if (reach.escalates(primary)) {
@@ -242,7 +242,7 @@ final class Explainer {
                     .forEach(page -> first.putIfAbsent(page.receiver(), page));
             first.remove(primary);
         }
-        var explained = new ArrayList<Explanation.Ear>();
+        var explained = new ArrayList<Explanation.IntegrationStatus>();
         var earlier = new LinkedHashSet<>(reach.others(primary));
         earlier.removeAll(first.keySet());
         reach.fallback(primary)
@@ -323,20 +323,20 @@ final class Explainer {
     }
 
     /// @param condition when a fallback or escalation is used; empty for the route's own receiver
-    private List<Explanation.Ear> integrations(
+    private List<Explanation.IntegrationStatus> integrations(
             Membership group, String receiver, Optional<String> condition) {
         return integrations(group, receiver, condition, status -> status);
     }
 
-    private List<Explanation.Ear> integrations(
+    private List<Explanation.IntegrationStatus> integrations(
             Membership group,
             String receiver,
             Optional<String> condition,
             UnaryOperator<DeliveryStatus> refine) {
-        var explained = new ArrayList<Explanation.Ear>();
+        var explained = new ArrayList<Explanation.IntegrationStatus>();
         for (Integration integration : integrationsOf(receiver)) {
             LogKey key = integration.key(group.key(), receiver);
-            Optional<LastTold> last = lastNotification(key);
+            Optional<LastNotification> last = lastNotification(key);
             DeliveryStatus status =
                     skipped(group.route())
                             .filter(_ -> condition.isEmpty())
@@ -362,12 +362,15 @@ final class Explainer {
                 }
             }
             statuses.add(status);
-            explained.add(new Explanation.Ear(key.place(), last, status.text(), status.reason()));
+            explained.add(
+                    new Explanation.IntegrationStatus(
+                            key.place(), last, status.text(), status.reason()));
         }
         return explained;
     }
 
-    private Optional<DeliveryStatus> unused(Optional<String> condition, Optional<LastTold> last) {
+    private Optional<DeliveryStatus> unused(
+            Optional<String> condition, Optional<LastNotification> last) {
         return condition
                 .filter(_ -> last.filter(sent -> sent.asFiring() || isCurrent(sent)).isEmpty())
                 .map(text ->
@@ -380,17 +383,17 @@ final class Explainer {
                                         : Reason.NOT_NEEDED));
     }
 
-    private boolean isCurrent(LastTold last) {
+    private boolean isCurrent(LastNotification last) {
         return alert.isResolved(now) ? last.asResolved() : last.asFiring();
     }
 
     /// An alert that fires again counts as not notified, even if its earlier resolution is pending.
-    private Optional<LastTold> lastNotification(LogKey key) {
+    private Optional<LastNotification> lastNotification(LogKey key) {
         NotificationLog log = notifications.log();
         Fingerprint id = alert.fingerprint();
         return log.last(key)
                 .map(entry ->
-                        new LastTold(
+                        new LastNotification(
                                 entry.at(),
                                 log.writer(key),
                                 (alert.isResolved(now) ? entry.open() : entry.notified())
@@ -400,7 +403,7 @@ final class Explainer {
 
     /// The status of a notification that is due and has not been delivered.
     private Optional<DeliveryStatus> pending(
-            Membership group, LogKey key, Optional<LastTold> last) {
+            Membership group, LogKey key, Optional<LastNotification> last) {
         if (!group.muted().isEmpty() || last.filter(this::isCurrent).isPresent()) {
             return Optional.empty();
         }
@@ -415,7 +418,7 @@ final class Explainer {
                                                 || event.kind().isFailure()));
         var outbox = new OutboxExplainer(notifications, alert, key, lastAttempt, now);
         return notifications
-                .letters()
+                .outboxEntries()
                 .of(key)
                 .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
                 .filter(_ -> !isHeldInMinority(key))
@@ -434,7 +437,7 @@ final class Explainer {
 
     /// Counts what the alert's timeline shows. The outbox counts for the whole group and is updated
     /// less often, so it only stands in for a history that lacks the beginning.
-    private int failures(Letter entry, LogKey key) {
+    private int failures(OutboxEntry entry, LogKey key) {
         int count = 0;
         for (Event event : events.reversed()) {
             boolean isOwn =
@@ -449,7 +452,7 @@ final class Explainer {
 
     /// An error can quote any alert of its notification. A team therefore gets the one in its own
     /// history, and never that of the outbox.
-    private String cause(Letter entry, LogKey key) {
+    private String cause(OutboxEntry entry, LogKey key) {
         if (scope.isEmpty()) {
             return Detail.Failed.parse(entry.cause()).cause();
         }
@@ -469,8 +472,9 @@ final class Explainer {
                 .isPresent();
     }
 
-    private DeliveryStatus firing(Membership group, LogKey key, Optional<LastTold> last) {
-        Optional<Instant> sentAt = last.filter(LastTold::asFiring).map(LastTold::at);
+    private DeliveryStatus firing(Membership group, LogKey key, Optional<LastNotification> last) {
+        Optional<Instant> sentAt =
+                last.filter(LastNotification::asFiring).map(LastNotification::at);
         if (!group.muted().isEmpty()) {
             return sentAt.or(() -> lastDelivery(key).map(Event::at))
                     .map(at -> sent(key, at).and(notRepeated(group).orElseThrow()))
@@ -505,7 +509,7 @@ final class Explainer {
     /// to them.
     private String repeat(Membership group, String receiver, Instant sentAt) {
         String primary = group.route().receiver();
-        Reach reach = sources.escalations().reach();
+        ReceiverGraph reach = sources.escalations().reach();
         Instant regular = sentAt.plus(group.route().repeatInterval());
         List<Page> due =
                 start(group).stream()
@@ -618,7 +622,7 @@ final class Explainer {
         }
         String retry =
                 notifications
-                        .letters()
+                        .outboxEntries()
                         .open(key)
                         .filter(entry -> entry.attempts() > 0)
                         .map(entry -> " and will be retried (" + cause(entry, key) + ")")
@@ -656,14 +660,17 @@ final class Explainer {
     }
 
     private DeliveryStatus resolved(
-            Membership group, LogKey key, Integration integration, Optional<LastTold> last) {
+            Membership group,
+            LogKey key,
+            Integration integration,
+            Optional<LastNotification> last) {
         if (!integration.sendResolved()) {
             return resolution("not sent: send_resolved is off");
         }
-        if (last.filter(LastTold::asResolved).isPresent()) {
+        if (last.filter(LastNotification::asResolved).isPresent()) {
             return resolutionSent(key, last.get().at());
         }
-        if (last.filter(LastTold::asFiring).isEmpty()) {
+        if (last.filter(LastNotification::asFiring).isEmpty()) {
             return resolvedFromHistory(group, key);
         }
         if (!group.muted().isEmpty() && !integration.resolvesWhenMuted()) {

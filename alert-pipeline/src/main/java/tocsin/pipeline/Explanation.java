@@ -24,7 +24,7 @@ public record Explanation(
     /// @param mutedBy the time intervals that mute the route now
     /// @param muted the same as text, such as `outside of office-hours`; empty if the route is
     ///   active
-    /// @param ears the integrations of its receiver, fallback and escalations
+    /// @param integrations the integrations of its receiver, fallback and escalations
     public record Way(
             String routeId,
             String receiver,
@@ -33,24 +33,26 @@ public record Explanation(
             Optional<Instant> nextFlush,
             List<String> mutedBy,
             String muted,
-            List<Ear> ears) {
+            List<IntegrationStatus> integrations) {
         /// Copies the lists.
         public Way {
             mutedBy = List.copyOf(mutedBy);
-            ears = List.copyOf(ears);
+            integrations = List.copyOf(integrations);
         }
     }
 
     /// An integration.
     ///
     /// @param place for example `pager/webhook[0]`
-    /// @param lastTold its last notification for the group
+    /// @param lastNotification its last notification for the group
     /// @param why when it was notified, or why not
-    public record Ear(String place, Optional<LastTold> lastTold, String why, Reason reason) {}
+    public record IntegrationStatus(
+            String place, Optional<LastNotification> lastNotification, String why, Reason reason) {}
 
     /// The last notification for a group.
     ///
     /// @param asFiring whether it listed the alert as firing
     /// @param asResolved whether it listed the alert as resolved
-    public record LastTold(Instant at, String member, boolean asFiring, boolean asResolved) {}
+    public record LastNotification(
+            Instant at, String member, boolean asFiring, boolean asResolved) {}
 }

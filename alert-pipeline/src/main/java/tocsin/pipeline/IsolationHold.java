@@ -79,7 +79,7 @@ final class IsolationHold {
     }
 
     void begin() {
-        peers.watch(() -> loop.surely(this::viewChanged));
+        peers.watch(() -> loop.executeUnbounded(this::viewChanged));
         repeat();
     }
 

@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 
 import tocsin.alert.Alert;
 import tocsin.oncall.DeadEnd;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.problem.ProblemSettings;
 import tocsin.routing.Route;
 
@@ -31,7 +31,7 @@ final class LostRouting {
 
     /// @param working the routes' receivers that reach an integration
     private record Routing(Route tree, Set<String> working) {
-        static Routing of(Route tree, Reach reach) {
+        static Routing of(Route tree, ReceiverGraph reach) {
             Set<String> working = ConfiguredReach.routed(tree);
             working.removeIf(reach::discards);
             return new Routing(tree, working);
@@ -64,7 +64,7 @@ final class LostRouting {
     }
 
     /// Starts to report. The changes before this only assemble the first configuration.
-    void begin(Route tree, Reach reach) {
+    void begin(Route tree, ReceiverGraph reach) {
         current = Optional.of(Routing.of(tree, reach));
         var known = new HashSet<>(deadEnds);
         deadEnds = ConfiguredReach.deadEnds(tree, reach, problems);
@@ -81,7 +81,7 @@ final class LostRouting {
         return deadEnds;
     }
 
-    void changed(Route tree, Reach reach, Supplier<List<Alert>> firing) {
+    void changed(Route tree, ReceiverGraph reach, Supplier<List<Alert>> firing) {
         if (current.isEmpty()) {
             return;
         }

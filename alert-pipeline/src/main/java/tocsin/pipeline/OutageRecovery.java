@@ -15,8 +15,8 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Flush;
 import tocsin.notify.Notifications;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -49,7 +49,7 @@ final class OutageRecovery {
     /// The shortest time for which a flush is postponed.
     private static final Duration MIN_WAIT = Duration.ofSeconds(5);
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final EventLoop loop;
     private final AlertStore alerts;
     private final Notifications notifications;
@@ -57,7 +57,7 @@ final class OutageRecovery {
     private Optional<Wait> wait = Optional.empty();
 
     /// @param held whether a rule keeps an alert firing only because samples may still come
-    record Parts(
+    record Dependencies(
             EventLoop loop,
             AlertStore alerts,
             Notifications notifications,
@@ -68,11 +68,11 @@ final class OutageRecovery {
     /// @param inhibitor has the old alerts that a sender may still refresh as firing
     private record Wait(Inhibitor inhibitor, Instant until) {}
 
-    OutageRecovery(Parts parts) {
-        this.parts = parts;
-        this.loop = parts.loop();
-        this.alerts = parts.alerts();
-        this.notifications = parts.notifications();
+    OutageRecovery(Dependencies dependencies) {
+        this.dependencies = dependencies;
+        this.loop = dependencies.loop();
+        this.alerts = dependencies.alerts();
+        this.notifications = dependencies.notifications();
     }
 
     static boolean endedLongAgo(Alert alert, Instant now) {
@@ -84,10 +84,10 @@ final class OutageRecovery {
     void resumed() {
         var old = new LinkedHashSet<Fingerprint>();
         notifications.log().forEachUnresolved(key -> addOldAlerts(key, old));
-        notifications.letters().open().forEach(this::discardIfOutdated);
+        notifications.outboxEntries().open().forEach(this::discardIfOutdated);
         Instant now = loop.now();
-        Instant until = now.plus(parts.config().get().resolveTimeout()).plus(MARGIN);
-        var next = new Wait(new Inhibitor(parts.config().get().inhibitRules()), until);
+        Instant until = now.plus(dependencies.config().get().resolveTimeout()).plus(MARGIN);
+        var next = new Wait(new Inhibitor(dependencies.config().get().inhibitRules()), until);
         old.stream()
                 .flatMap(id -> Stream.ofNullable(alerts.get(id)))
                 .filter(alert -> alert.isExpired(now) && endedLongAgo(alert, now))
@@ -123,12 +123,18 @@ final class OutageRecovery {
 
     /// An undelivered page is not sent if both its deadline and its alert ended during the outage.
     /// Resolutions still are.
-    private void discardIfOutdated(Letters.Entry entry) {
-        var pending = entry.letter();
+    private void discardIfOutdated(Outbox.Entry entry) {
+        var pending = entry.outboxEntry();
         Instant deadline =
                 pending.since()
-                        .plus(parts.config().get().outbox().of(entry.key().receiver()).deadline());
-        if (pending.state() == Letter.State.DEAD
+                        .plus(
+                                dependencies
+                                        .config()
+                                        .get()
+                                        .outbox()
+                                        .of(entry.key().receiver())
+                                        .deadline());
+        if (pending.state() == OutboxEntry.State.DEAD
                 || deadline.plus(Outages.LONG).isAfter(loop.now())) {
             return;
         }
@@ -146,14 +152,14 @@ final class OutageRecovery {
                         "Undelivered alerts discarded: they have ended, and their deadline passed"
                                 + " while this member was down");
         if (firing.isEmpty() && pending.resolved().isEmpty()) {
-            notifications.letters().settle(entry.key());
+            notifications.outboxEntries().settle(entry.key());
         } else {
             notifications
-                    .letters()
+                    .outboxEntries()
                     .waits(
                             entry.key(),
                             pending.since(),
-                            new Letters.Contents(firing, pending.resolved(), pending.ends()));
+                            new Outbox.Contents(firing, pending.resolved(), pending.ends()));
         }
     }
 
@@ -164,7 +170,7 @@ final class OutageRecovery {
             return true;
         }
         Duration pause = Collections.max(List.of(flush.route().groupWait(), MIN_WAIT));
-        parts.dispatcher().flushEarly(flush.key(), loop.now().plus(pause));
+        dependencies.dispatcher().flushEarly(flush.key(), loop.now().plus(pause));
         return false;
     }
 
@@ -191,7 +197,8 @@ final class OutageRecovery {
             } else if (notified.contains(alert.fingerprint())) {
                 // The copy in a flush has no end.
                 Alert stored = alerts.get(alert.fingerprint());
-                waits |= (stored != null && isKeptFiring(stored)) || parts.held().test(alert);
+                waits |=
+                        (stored != null && isKeptFiring(stored)) || dependencies.held().test(alert);
             } else {
                 return false;
             }

@@ -9,8 +9,8 @@ import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Notifications;
 import tocsin.notify.plan.SkipReason;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.OutboxEntry;
 import tocsin.quota.Limit;
 import tocsin.reason.Reason;
 
@@ -32,7 +32,7 @@ record OutboxExplainer(
     /// @param failures the attempts for this alert
     /// @param cause the error that the reader may see
     Optional<DeliveryStatus> status(
-            Letter entry, int failures, String cause, Optional<Instant> nextFlush) {
+            OutboxEntry entry, int failures, String cause, Optional<Instant> nextFlush) {
         Detail.Failed failure = Detail.Failed.parse(entry.cause());
         DeliveryStatus failing =
                 DeliveryStatus.failing(key.receiver(), failures, cause, failure.shadow());
@@ -99,8 +99,8 @@ record OutboxExplainer(
                             .formatted(
                                     queued, Limit.NOTIFICATIONS_PER_MINUTE.key(), teamLimit.get()));
         }
-        Optional<Terms> policy = notifications.destination(key).map(Destination::terms);
-        return policy.flatMap(Terms::rate)
+        Optional<DeliveryPolicy> policy = notifications.destination(key).map(Destination::terms);
+        return policy.flatMap(DeliveryPolicy::rate)
                 .map(rate ->
                         DeliveryStatus.waiting(
                                 Reason.RATE_LIMITED,

@@ -3,7 +3,7 @@ package tocsin.pipeline;
 import tocsin.inhibit.InhibitRule;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.routing.Route;
 import tocsin.timeinterval.TimeInterval;
 
@@ -27,7 +27,7 @@ public record PipelineConfig(
         Map<String, List<TimeInterval>> timeIntervals,
         Duration resolveTimeout,
         RouteLabels routeLabels,
-        OutboxTerms outbox) {
+        DeliveryPolicies outbox) {
 
     /// Upstream's default for `resolve_timeout`.
     public static final Duration RESOLVE_TIMEOUT = Duration.ofMinutes(5);
@@ -57,11 +57,11 @@ public record PipelineConfig(
                 timeIntervals,
                 resolveTimeout,
                 routeLabels,
-                OutboxTerms.DEFAULT);
+                DeliveryPolicies.DEFAULT);
     }
 
     /// A copy with other delivery policies.
-    public PipelineConfig with(OutboxTerms terms) {
+    public PipelineConfig with(DeliveryPolicies terms) {
         return new PipelineConfig(
                 route, receivers, inhibitRules, timeIntervals, resolveTimeout, routeLabels, terms);
     }

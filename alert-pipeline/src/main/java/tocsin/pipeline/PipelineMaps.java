@@ -21,15 +21,15 @@ import tocsin.nflog.LogSchema;
 import tocsin.nflog.SharedEntry;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
-import tocsin.notify.DutySchema;
 import tocsin.notify.Notification;
+import tocsin.notify.SenderStatusSchema;
 import tocsin.oncall.OverrideSchema;
 import tocsin.oncall.ShiftOverride;
-import tocsin.outbox.Letter;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.Pause;
 import tocsin.outbox.PauseSchema;
-import tocsin.outbox.Place;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.ReceiptSchema;
 import tocsin.replica.ReplicatedMap;
@@ -47,10 +47,10 @@ record PipelineMaps(
         ReplicatedMap<Fingerprint, Acknowledgement> acks,
         ReplicatedMap<IncidentKey, Incident> incidents,
         ReplicatedMap<String, ShiftOverride> overrides,
-        ReplicatedMap<String, DutySchema.Shift> shifts,
+        ReplicatedMap<String, SenderStatusSchema.SenderStatus> shifts,
         ReplicatedMap<LogKey, Claim> claims,
-        ReplicatedMap<LogKey, Letter> outbox,
-        ReplicatedMap<Place, Pause> pauses,
+        ReplicatedMap<LogKey, OutboxEntry> outbox,
+        ReplicatedMap<IntegrationId, Pause> pauses,
         ReplicatedMap<String, Receipt> receipts,
         ReplicatedMap<Fingerprint, ChoiceSchema.Choice> choices,
         ReplicatedMap<Instant, UptimeSchema.Period> uptime,
@@ -65,7 +65,7 @@ record PipelineMaps(
                 replication.open(new AckSchema(settings.retention()), loop),
                 replication.open(new IncidentSchema(settings.retention()), loop),
                 replication.open(new OverrideSchema(), loop),
-                replication.open(new DutySchema(), loop),
+                replication.open(new SenderStatusSchema(), loop),
                 replication.open(new ClaimSchema(), loop),
                 replication.open(new OutboxSchema(), loop),
                 replication.open(new PauseSchema(), loop),

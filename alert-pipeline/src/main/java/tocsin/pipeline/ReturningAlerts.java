@@ -66,7 +66,7 @@ final class ReturningAlerts {
     void open() {
         open = true;
         decide();
-        peers.watch(() -> loop.surely(this::decide));
+        peers.watch(() -> loop.executeUnbounded(this::decide));
     }
 
     void replicated(@Nullable Alert known, Alert version) {
@@ -107,7 +107,7 @@ final class ReturningAlerts {
             return;
         }
         if (undecided.isEmpty()) {
-            loop.surely(this::decide);
+            loop.executeUnbounded(this::decide);
         }
         undecided.merge(arrival.alert().fingerprint(), arrival, Arrival::followedBy);
     }

@@ -37,16 +37,17 @@ import java.util.stream.Collectors;
 /// status in batches.
 public final class Views {
     private final EventLoop loop;
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final Supplier<Current> current;
     private final FingerprintMap<List<String>> receivers = new FingerprintMap<>();
     private final Map<List<String>, List<String>> equals = new HashMap<>();
 
     /// The state that is viewed.
-    record Parts(AlertStore alerts, Silences silences, Dispatcher dispatcher, CurrentMutes mutes) {}
+    record Dependencies(
+            AlertStore alerts, Silences silences, Dispatcher dispatcher, CurrentMutes mutes) {}
 
     /// The objects built from the current configuration.
-    record Current(PipelineConfig config, Inhibitor inhibitor, Calendar calendar) {}
+    record Current(PipelineConfig config, Inhibitor inhibitor, TimeIntervalMuting calendar) {}
 
     /// A group, before it is known what mutes its alerts.
     ///
@@ -61,16 +62,16 @@ public final class Views {
         }
     }
 
-    Views(EventLoop loop, Parts parts, Supplier<Current> current) {
+    Views(EventLoop loop, Dependencies dependencies, Supplier<Current> current) {
         this.loop = loop;
-        this.parts = parts;
+        this.dependencies = dependencies;
         this.current = current;
     }
 
     /// The firing alerts.
     public List<Alert> firing() {
         Instant now = loop.now();
-        return parts.alerts().select(tracked -> !tracked.alert().isResolved(now));
+        return dependencies.alerts().select(tracked -> !tracked.alert().isResolved(now));
     }
 
     /// All stored alerts, including resolved ones.
@@ -80,7 +81,7 @@ public final class Views {
 
     /// A superset of the stored alerts that satisfy the matchers.
     public List<Alert> candidates(List<Matcher> matchers) {
-        return parts.alerts().select(LabelSummary.mayMatch(matchers));
+        return dependencies.alerts().select(LabelSummary.mayMatch(matchers));
     }
 
     /// Selects the alerts that are routed to one of these receivers.
@@ -123,7 +124,7 @@ public final class Views {
 
     /// An alert, firing or resolved.
     public Optional<AlertView> alert(Fingerprint id) {
-        return Optional.ofNullable(parts.alerts().get(id)).map(this::view);
+        return Optional.ofNullable(dependencies.alerts().get(id)).map(this::view);
     }
 
     private AlertView view(Alert alert) {
@@ -160,7 +161,7 @@ public final class Views {
         if (!mutedBy.isEmpty() && !wanted.muted()) {
             return null;
         }
-        List<String> silencedBy = parts.silences().muting(alert.labels(), now);
+        List<String> silencedBy = dependencies.silences().muting(alert.labels(), now);
         boolean isMuted = !silencedBy.isEmpty() || !mutedBy.isEmpty();
         if ((!silencedBy.isEmpty() && !wanted.silenced())
                 || (!isMuted && !wanted.active() && !wanted.inhibited())) {
@@ -187,7 +188,7 @@ public final class Views {
                         .filter(wanted)
                         .map(Receiver::name)
                         .collect(Collectors.toSet());
-        return parts.dispatcher().groups(LabelSummary.mayMatch(matchers)).stream()
+        return dependencies.dispatcher().groups(LabelSummary.mayMatch(matchers)).stream()
                 .filter(group -> passing.contains(group.route().receiver()))
                 .map(group -> new GroupStand(group, rules.calendar().mutedBy(group.route(), now)))
                 .toList();
@@ -271,7 +272,7 @@ public final class Views {
     /// Whether an alert is silenced or inhibited, or the routes of its group are all closed.
     public boolean isMuted(Labels alert, String groupKey) {
         Instant now = loop.now();
-        if (parts.mutes().isSuppressed(alert, now)) {
+        if (dependencies.mutes().isSuppressed(alert, now)) {
             return true;
         }
         List<Route> routes =
@@ -282,12 +283,12 @@ public final class Views {
                                         .anyMatch(groupKey::equals))
                         .toList();
         return !routes.isEmpty()
-                && routes.stream().noneMatch(route -> parts.mutes().isOpen(route, now));
+                && routes.stream().noneMatch(route -> dependencies.mutes().isOpen(route, now));
     }
 
     /// Whether the last flush of a group was brought forward, because a mute had ended.
     public boolean followsMute(String groupKey) {
-        return parts.dispatcher().followsMute(groupKey);
+        return dependencies.dispatcher().followsMute(groupKey);
     }
 
     /// The number of these alerts that are silenced or inhibited.
@@ -295,13 +296,13 @@ public final class Views {
         Instant now = loop.now();
         int muted = 0;
         for (Alert alert : alerts) {
-            muted += parts.mutes().isSuppressed(alert.labels(), now) ? 1 : 0;
+            muted += dependencies.mutes().isSuppressed(alert.labels(), now) ? 1 : 0;
         }
         return muted;
     }
 
     /// The number of silences in a state.
     int silences(Silence.State state) {
-        return parts.silences().count(state);
+        return dependencies.silences().count(state);
     }
 }

@@ -99,7 +99,7 @@ public final class Absences {
         var entry = new AbsenceSchema.Entry(absence, hasEnded, loop.now());
         // The detector reads its own write at once, from any thread.
         entries.put(absence.key(), entry);
-        loop.surely(() -> {
+        loop.executeUnbounded(() -> {
             var _ = absenceMap.put(absence.key(), entry);
         });
     }

@@ -2,7 +2,7 @@ package tocsin.receipt;
 
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.reason.Reason;
 
 import java.time.Instant;
@@ -20,7 +20,7 @@ import java.util.Set;
 /// @param newestStart the latest start of these alerts, which tells them from later occurrences
 /// @param text describes the state; empty while it is open
 public record Receipt(
-        Place place,
+        IntegrationId place,
         Ticket ticket,
         String sender,
         Instant at,

@@ -1,7 +1,7 @@
 package tocsin.receipt;
 
 import tocsin.labels.Fingerprint;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
@@ -89,7 +89,7 @@ public final class ReceiptSchema implements MapSchema<String, Receipt>, Codec<Re
         var in = new FieldReader(bytes, VERSION);
         var receipt =
                 new Receipt(
-                        new Place(in.text(), in.text(), (int) in.number()),
+                        new IntegrationId(in.text(), in.text(), (int) in.number()),
                         new Ticket(in.text(), in.text()),
                         in.text(),
                         in.instant(),

@@ -9,7 +9,7 @@ import tocsin.history.Recorder;
 import tocsin.history.detail.Detail;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.reason.Reason;
 import tocsin.replica.ReplicatedMap;
 
@@ -99,7 +99,7 @@ public final class Receipts {
     }
 
     /// The newest receipt of these places with a reply key.
-    Optional<Receipt> withReplyKey(Set<Place> places, String replyKey) {
+    Optional<Receipt> withReplyKey(Set<IntegrationId> places, String replyKey) {
         var found = new ArrayList<Receipt>();
         map.forEach((_, receipt) -> {
             if (!replyKey.isEmpty()

@@ -7,7 +7,7 @@ import tocsin.incident.Acknowledgements;
 import tocsin.incident.continuity.Continuity;
 import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 
 import java.time.InstantSource;
 import java.util.List;
@@ -43,7 +43,8 @@ public record Replies(
 
     /// Acknowledges the newest request to one of these places that has a reply key. Completes when
     /// the change is durable.
-    public CompletionStage<Result> acknowledge(Set<Place> places, String replyKey, String comment) {
+    public CompletionStage<Result> acknowledge(
+            Set<IntegrationId> places, String replyKey, String comment) {
         return receipts.withReplyKey(places, replyKey)
                 .map(receipt -> acknowledge(receipt, comment))
                 .orElseGet(() -> CompletableFuture.completedFuture(Result.UNKNOWN));

@@ -23,7 +23,7 @@ final class BoundedMatching {
     boolean matches(Silence silence, Labels alert) {
         for (Matcher matcher : silence.matchers()) {
             String value = alert.get(matcher.name());
-            if (matcher.mostSteps(value) > MAX_STEPS) {
+            if (matcher.maxSteps(value) > MAX_STEPS) {
                 warn(silence, matcher, alert);
                 return false;
             }

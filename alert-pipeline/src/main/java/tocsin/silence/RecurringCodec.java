@@ -46,7 +46,7 @@ final class RecurringCodec {
         return silence;
     }
 
-    private static Schedule schedule(FieldReader in) {
+    private static SilenceWindows schedule(FieldReader in) {
         var intervals = new ArrayList<TimeInterval>();
         for (int left = in.count(6); left > 0; left--) {
             intervals.add(
@@ -58,7 +58,7 @@ final class RecurringCodec {
                             ranges(in),
                             zone(in.text())));
         }
-        return new Schedule(intervals);
+        return new SilenceWindows(intervals);
     }
 
     private static Optional<List<Range>> ranges(FieldReader in) {

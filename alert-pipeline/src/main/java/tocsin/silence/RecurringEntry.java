@@ -54,7 +54,7 @@ public record RecurringEntry(
     }
 
     /// The silence for a window. Every member derives the same ID.
-    Silence occurrence(Schedule.Window window) {
+    Silence occurrence(SilenceWindows.Window window) {
         String version = version();
         return new Silence(
                 occurrenceId(version, window.end()),

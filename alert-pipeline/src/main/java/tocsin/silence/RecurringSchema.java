@@ -18,7 +18,7 @@ public final class RecurringSchema implements MapSchema<String, RecurringEntry> 
     private static final int VERSION = 1;
 
     /// Outlasts every occurrence, so that a reused name cannot reuse the ID of an expired one.
-    private static final Duration TOMBSTONE_RETENTION = Schedule.MAX_WINDOW.multipliedBy(2);
+    private static final Duration TOMBSTONE_RETENTION = SilenceWindows.MAX_WINDOW.multipliedBy(2);
 
     private static final Comparator<RecurringEntry> ORDER =
             Comparator.comparing(RecurringEntry::version)

@@ -14,7 +14,11 @@ import java.util.stream.Stream;
 /// @param name unique in the cluster
 
 public record RecurringSilence(
-        String name, List<Matcher> matchers, Schedule schedule, String createdBy, String comment) {
+        String name,
+        List<Matcher> matchers,
+        SilenceWindows schedule,
+        String createdBy,
+        String comment) {
     /// Long enough to include a leap day.
     private static final Duration HORIZON = Duration.ofDays(4 * 366);
 
@@ -27,7 +31,7 @@ public record RecurringSilence(
     }
 
     /// The windows of the next four years, including one in progress.
-    public Stream<Schedule.Window> upcoming(Instant now) {
+    public Stream<SilenceWindows.Window> upcoming(Instant now) {
         return schedule.windows(now, HORIZON);
     }
 
@@ -38,10 +42,10 @@ public record RecurringSilence(
                 .or(() -> {
                     Duration longest =
                             upcoming(now)
-                                    .map(Schedule.Window::length)
+                                    .map(SilenceWindows.Window::length)
                                     .max(Comparator.naturalOrder())
                                     .orElse(Duration.ZERO);
-                    return longest.compareTo(Schedule.MAX_WINDOW) > 0
+                    return longest.compareTo(SilenceWindows.MAX_WINDOW) > 0
                             ? Optional.of(
                                     "the time intervals match for over a year without a break")
                             : policy.violation(matchers, comment, longest);

@@ -274,9 +274,9 @@ public final class RecurringSilences {
                 : CompletableFuture.completedFuture(null);
     }
 
-    private List<Schedule.Window> currentAndNext(Schedule schedule) {
+    private List<SilenceWindows.Window> currentAndNext(SilenceWindows schedule) {
         Instant now = loop.now();
-        List<Schedule.Window> windows = schedule.windows(now, LOOKAHEAD).limit(2).toList();
+        List<SilenceWindows.Window> windows = schedule.windows(now, LOOKAHEAD).limit(2).toList();
         return windows.size() == 2 && windows.getFirst().start().isAfter(now)
                 ? windows.subList(0, 1)
                 : windows;

@@ -69,7 +69,7 @@ public record SilencePolicy(
     }
 
     private static Optional<String> commentProblem(Matcher pattern, String comment) {
-        if (pattern.mostSteps(comment) > MAX_STEPS) {
+        if (pattern.maxSteps(comment) > MAX_STEPS) {
             return Optional.of("the comment is too long to check");
         }
         return pattern.matches(comment)

@@ -153,7 +153,7 @@ public final class Silences {
         }
         adopted.remove(id);
         if (current.isPresent() && isNewer(ours)) {
-            loop.surely(() -> adopt(List.of(ours)));
+            loop.executeUnbounded(() -> adopt(List.of(ours)));
         }
     }
 

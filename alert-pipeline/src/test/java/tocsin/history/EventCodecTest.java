@@ -130,7 +130,7 @@ final class EventCodecTest {
                                     "silenced by a-1",
                                     2)),
                     new Case(
-                            Kind.TOLD_ELSEWHERE,
+                            Kind.DELIVERED_BY_PEER,
                             "by member b: 2 firing, 1 resolved",
                             new Detail.SentByPeer("b", 2, 1)),
                     new Case(

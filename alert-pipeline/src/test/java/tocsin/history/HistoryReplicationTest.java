@@ -111,7 +111,7 @@ final class HistoryReplicationTest {
     private static Event sentBy(long millisAgo, String member) {
         return Event.of(
                 NOW.minusMillis(millisAgo),
-                Event.Kind.TOLD_ELSEWHERE,
+                Event.Kind.DELIVERED_BY_PEER,
                 List.of(new Fingerprint(1)),
                 "g",
                 "pager/webhook[0]",

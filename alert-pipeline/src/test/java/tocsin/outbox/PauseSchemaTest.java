@@ -14,7 +14,7 @@ final class PauseSchemaTest {
 
     @Test
     void encodingRoundTrips() {
-        var place = new Place("pager", "webhook", 3);
+        var place = new IntegrationId("pager", "webhook", 3);
         var pause = new Pause(NOW, NOW.plusSeconds(17), true);
         assertThat(schema.keys().decode(schema.keys().encode(place))).isEqualTo(place);
         assertThat(schema.values().decode(schema.values().encode(pause))).isEqualTo(pause);

@@ -9,8 +9,8 @@ import tocsin.history.Event;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
 import tocsin.notify.plan.MuteAction;
 
 import java.time.Duration;
@@ -139,14 +139,15 @@ final class AlertPipelineTest {
     @Test
     void aBusyReceiverIsTriedAgainAndARefusalWaitsForTheNextFlush() {
         var a = world.start("a");
-        world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
+        world.answer =
+                _ -> new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "1"));
         world.advance(11);
-        world.answer = _ -> new Delivery.Refused(Reason.CLIENT_ERROR, "400");
+        world.answer = _ -> new SendResult.Refused(FailureReason.CLIENT_ERROR, "400");
         world.advance(3);
         int tries = world.sent.size();
         assertThat(tries).isGreaterThanOrEqualTo(3);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         world.advance(20);
         assertThat(world.sent).hasSize(tries);
         world.advance(10);

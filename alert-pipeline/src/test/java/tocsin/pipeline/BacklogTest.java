@@ -7,12 +7,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import tocsin.alert.Alert;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.notify.SendResult;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 
 import java.time.Duration;
 import java.util.List;
@@ -24,18 +24,19 @@ import java.util.stream.Stream;
 
 /// Alerts that resolve while their notification waits are delivered late or dead-lettered.
 final class BacklogTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
     private static final String FIRING = "pager, first notification: +1";
     private static final String RESOLVED = "pager, all alerts resolved: -1";
 
     private final World world = new World();
 
-    private void policy(Optional<Terms.Rate> rate, Duration deadline, Terms.Digest digest) {
+    private void policy(
+            Optional<DeliveryPolicy.Rate> rate, Duration deadline, DeliveryPolicy.Digest digest) {
         world.outbox =
-                new OutboxTerms(
-                        new Terms(rate, 1, deadline, digest, Optional.empty(), List.of()),
+                new DeliveryPolicies(
+                        new DeliveryPolicy(rate, 1, deadline, digest, Optional.empty(), List.of()),
                         Map.of());
     }
 
@@ -66,7 +67,7 @@ final class BacklogTest {
         world.outbox =
                 World.outbox(
                         Optional.empty(),
-                        Optional.of(new Terms.Fallback("chat", Duration.ofMinutes(2))));
+                        Optional.of(new DeliveryPolicy.Fallback("chat", Duration.ofMinutes(2))));
         world.answer = request -> request.receiver().equals("chat") ? OK : DOWN;
         shortAlerts(1);
         world.advance(600);
@@ -76,7 +77,10 @@ final class BacklogTest {
 
     @Test
     void aNewPageGoesBeforeTheBacklog() {
-        policy(Optional.of(new Terms.Rate(0.1, 1)), Duration.ofHours(1), Terms.Digest.NEVER);
+        policy(
+                Optional.of(new DeliveryPolicy.Rate(0.1, 1)),
+                Duration.ofHours(1),
+                DeliveryPolicy.Digest.NEVER);
         shortAlerts(10).post(world.firing("Fresh", "new"));
         world.advance(20);
         assertThat(world.delivered()).last().isEqualTo("pager, first notification: +new");
@@ -87,14 +91,17 @@ final class BacklogTest {
 
     @Test
     void aGroupStillQueuedAtTheDeadlineIsADeadLetterThatCanBeRetried() {
-        policy(Optional.of(new Terms.Rate(0.01, 2)), Duration.ofMinutes(1), Terms.Digest.NEVER);
+        policy(
+                Optional.of(new DeliveryPolicy.Rate(0.01, 2)),
+                Duration.ofMinutes(1),
+                DeliveryPolicy.Digest.NEVER);
         world.sendResolved = false;
-        Letters outbox = shortAlerts(3).pipeline.notifications().letters();
+        Outbox outbox = shortAlerts(3).pipeline.notifications().outboxEntries();
         world.advance(300);
         assertThat(world.delivered()).hasSize(2);
         assertThat(outbox.open())
-                .extracting(entry -> entry.letter().state())
-                .containsExactly(Letter.State.DEAD);
+                .extracting(entry -> entry.outboxEntry().state())
+                .containsExactly(OutboxEntry.State.DEAD);
         outbox.retry(outbox.open().getFirst().key());
         world.advance(1);
         assertThat(world.delivered()).containsExactly(FIRING, FIRING, FIRING);
@@ -103,7 +110,7 @@ final class BacklogTest {
     @Test
     void aDroppedBacklogIsNotDelivered() {
         world.answer = _ -> DOWN;
-        Letters outbox = shortAlerts(1).pipeline.notifications().letters();
+        Outbox outbox = shortAlerts(1).pipeline.notifications().outboxEntries();
         outbox.drop(outbox.open().getFirst().key());
         world.answer = _ -> OK;
         world.advance(600);
@@ -113,9 +120,9 @@ final class BacklogTest {
     @Test
     void aFullDigestLeavesTheRestForTheNextOne() {
         policy(
-                Optional.of(new Terms.Rate(1, 1)),
+                Optional.of(new DeliveryPolicy.Rate(1, 1)),
                 Duration.ofHours(1),
-                new Terms.Digest(1, Duration.ZERO));
+                new DeliveryPolicy.Digest(1, Duration.ZERO));
         world.start("a")
                 .post(
                         IntStream.range(0, 3000)
@@ -154,8 +161,8 @@ final class BacklogTest {
         world.advance(15);
         world.answer =
                 _ ->
-                        new Delivery.TryLater(
-                                Duration.ZERO, Delivery.Reason.SERVER_ERROR, "504", true);
+                        new SendResult.Retryable(
+                                Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "504", true);
         a.post(world.resolved("Down", "1"));
         world.advance(30);
         a.post(world.firing("Down", "1"));
@@ -165,7 +172,7 @@ final class BacklogTest {
         assertThat(world.delivered()).containsExactly(FIRING, FIRING);
     }
 
-    private World.Member fireAgainAfterFailedResolution(Delivery failure) {
+    private World.Member fireAgainAfterFailedResolution(SendResult failure) {
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -177,14 +184,16 @@ final class BacklogTest {
         return a;
     }
 
-    static Stream<Delivery> failures() {
-        return Stream.of(DOWN, new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "no transition"));
+    static Stream<SendResult> failures() {
+        return Stream.of(
+                DOWN,
+                new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "no transition"));
     }
 
     /// A proxy's 503, or the refusal of a later request, does not show that the incident is open.
     @ParameterizedTest
     @MethodSource("failures")
-    void anIncidentIsOpenedAgainAfterAnyAttemptToCloseIt(Delivery failure) {
+    void anIncidentIsOpenedAgainAfterAnyAttemptToCloseIt(SendResult failure) {
         world.closesIncidents = true;
         var a = fireAgainAfterFailedResolution(failure);
         assertThat(world.delivered()).containsExactly(FIRING, FIRING);

@@ -12,11 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.history.Event;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
-import tocsin.outbox.Letters;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.notify.SendResult;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.Outbox;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
 
@@ -27,15 +27,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Three members send to `duty`, and to `away`, whose mailbox is full.
+/// Three members send to `readiness`, and to `away`, whose mailbox is full.
 final class DeferredRecipientsTest {
     private final World world = new World();
     private final Map<String, Member> members = new HashMap<>();
-    private final List<String> duty = new ArrayList<>();
+    private final List<String> readiness = new ArrayList<>();
     private final List<String> away = new ArrayList<>();
     private boolean full = true;
-    private Delivery refusal =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452");
+    private SendResult refusal =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "452");
 
     @BeforeEach
     void fire() {
@@ -43,7 +43,7 @@ final class DeferredRecipientsTest {
         world.outbox =
                 World.outbox(
                         Optional.empty(),
-                        Optional.of(new Terms.Fallback("chat", Duration.ofMinutes(1))));
+                        Optional.of(new DeliveryPolicy.Fallback("chat", Duration.ofMinutes(1))));
         List.of("a", "b", "c").forEach(this::start);
         members.get("a").post(world.firingForADay("Down", "1"));
         world.advance(45);
@@ -55,7 +55,7 @@ final class DeferredRecipientsTest {
         world.advance(45);
         members.get("a").post(world.firingForADay("Down", "1"));
         world.advance(600);
-        assertThat(duty).containsExactly("10s firing", "70s resolved", "100s firing");
+        assertThat(readiness).containsExactly("10s firing", "70s resolved", "100s firing");
     }
 
     @ParameterizedTest
@@ -71,7 +71,7 @@ final class DeferredRecipientsTest {
         full = false;
         world.advance(600);
         assertThat(away).containsExactly("firing");
-        assertThat(duty).hasSize(1);
+        assertThat(readiness).hasSize(1);
         assertThat(world.requests.getLast().alerts()).isEqualTo(world.requests.getFirst().alerts());
     }
 
@@ -117,7 +117,7 @@ final class DeferredRecipientsTest {
         full = false;
         world.advance(600);
         assertThat(away).containsExactly("firing");
-        assertThat(duty).hasSize(1);
+        assertThat(readiness).hasSize(1);
         assertThat(world.requests).hasSizeBetween(30, 50);
         assertThat(outbox().open()).isEmpty();
     }
@@ -131,7 +131,7 @@ final class DeferredRecipientsTest {
         full = false;
         world.advance(600);
         assertThat(away).isEmpty();
-        assertThat(duty).hasSize(1);
+        assertThat(readiness).hasSize(1);
         assertThat(outbox().open()).isEmpty();
     }
 
@@ -140,8 +140,8 @@ final class DeferredRecipientsTest {
         for (int i = 0; i < 40; i++) {
             world.advance(7);
             for (Member member : members.values()) {
-                assertThat(member.pipeline.notifications().letters().open())
-                        .extracting(entry -> entry.letter().cause())
+                assertThat(member.pipeline.notifications().outboxEntries().open())
+                        .extracting(entry -> entry.outboxEntry().cause())
                         .containsExactly("452");
                 assertThat(World.why(member, world.firing("Down", "1")))
                         .contains("some recipients were deferred and will be retried (452)");
@@ -157,7 +157,7 @@ final class DeferredRecipientsTest {
         world.advance(555);
         members.get("a").post(world.firingForADay("Other", "2"));
         world.advance(20);
-        assertThat(duty).containsExactly("10s firing", "610s firing");
+        assertThat(readiness).containsExactly("10s firing", "610s firing");
         assertThat(world.requests).allMatch(each -> each.receiver().equals("pager"));
         for (Member member : members.values()) {
             var failures =
@@ -182,7 +182,7 @@ final class DeferredRecipientsTest {
         assertThat(outbox().open()).isEmpty();
         world.advance(120);
         assertThat(away).containsExactly("firing");
-        assertThat(duty).hasSize(mailsToOthers);
+        assertThat(readiness).hasSize(mailsToOthers);
     }
 
     @Test
@@ -192,7 +192,7 @@ final class DeferredRecipientsTest {
         outbox().retry(outbox().open().getFirst().key());
         world.advance(1);
         assertThat(away).containsExactly("firing");
-        assertThat(duty).hasSize(1);
+        assertThat(readiness).hasSize(1);
     }
 
     @ParameterizedTest
@@ -201,7 +201,7 @@ final class DeferredRecipientsTest {
         if (dropped) {
             outbox().drop(outbox().open().getFirst().key());
         } else {
-            refusal = new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "550");
+            refusal = new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "550");
         }
         world.advance(10);
         full = false;
@@ -213,25 +213,25 @@ final class DeferredRecipientsTest {
         members.get("a").post(world.firingForADay("Down", "1"));
         world.advance(45);
         assertThat(away).containsExactly("resolved", "firing");
-        assertThat(duty).hasSize(3);
+        assertThat(readiness).hasSize(3);
     }
 
     private void useDeadline(Duration deadline) {
         var policy =
-                new Terms(
+                new DeliveryPolicy(
                         Optional.empty(),
                         1,
                         deadline,
-                        Terms.Digest.NEVER,
+                        DeliveryPolicy.Digest.NEVER,
                         Optional.empty(),
                         List.of());
-        world.outbox = new OutboxTerms(policy, Map.of());
+        world.outbox = new DeliveryPolicies(policy, Map.of());
         members.values().forEach(Member::kill);
         List.of("a", "b", "c").forEach(this::start);
     }
 
-    private Letters outbox() {
-        return members.get("c").pipeline.notifications().letters();
+    private Outbox outbox() {
+        return members.get("c").pipeline.notifications().outboxEntries();
     }
 
     private void start(String name) {
@@ -243,17 +243,18 @@ final class DeferredRecipientsTest {
         members.put(name, world.start(name, world.config(route)));
     }
 
-    private Delivery receive(SendRequest request) {
+    private SendResult receive(SendRequest request) {
         String state = request.notification().isFiring() ? "firing" : "resolved";
         if (request.isFor("duty")) {
-            duty.add(Duration.between(world.start, world.loop.now()).toSeconds() + "s " + state);
+            readiness.add(
+                    Duration.between(world.start, world.loop.now()).toSeconds() + "s " + state);
         } else if (full) {
             return refusal;
         }
         if (!full) {
             away.add(state);
         }
-        return new Delivery.Delivered(Map.of(), "ok")
+        return new SendResult.Delivered(Map.of(), "ok")
                 .withDeferred(full ? List.of("away") : List.of());
     }
 }

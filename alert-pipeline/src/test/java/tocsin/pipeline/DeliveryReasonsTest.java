@@ -9,11 +9,11 @@ import tocsin.history.Event;
 import tocsin.history.Rejection;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
+import tocsin.notify.SendResult;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.Health;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
 import tocsin.reason.Reason;
 
 import java.time.Duration;
@@ -59,12 +59,12 @@ final class DeliveryReasonsTest {
 
     private void policy(int concurrency, Duration deadline, Duration minorityHold) {
         world.outbox =
-                new OutboxTerms(
-                        new Terms(
+                new DeliveryPolicies(
+                        new DeliveryPolicy(
                                 Optional.empty(),
                                 concurrency,
                                 deadline,
-                                Terms.Digest.NEVER,
+                                DeliveryPolicy.Digest.NEVER,
                                 Optional.empty(),
                                 List.of(),
                                 minorityHold),
@@ -72,7 +72,10 @@ final class DeliveryReasonsTest {
     }
 
     private void fail(Duration retryAfter) {
-        world.answer = _ -> new Delivery.TryLater(retryAfter, Delivery.Reason.OTHER, "status 503");
+        world.answer =
+                _ ->
+                        new SendResult.Retryable(
+                                retryAfter, SendResult.FailureReason.OTHER, "status 503");
     }
 
     @Test
@@ -102,7 +105,8 @@ final class DeliveryReasonsTest {
 
     @Test
     void aRateLimitIsNamed() {
-        world.outbox = World.outbox(Optional.of(new Terms.Rate(0.001, 1)), Optional.empty());
+        world.outbox =
+                World.outbox(Optional.of(new DeliveryPolicy.Rate(0.001, 1)), Optional.empty());
         start();
         List.of("A", "B", "C", "D").forEach(name -> post(name, "1", 3));
         assertReason(
@@ -155,7 +159,7 @@ final class DeliveryReasonsTest {
 
     @Test
     void aRejectionByTheReceiverIsPermanent() {
-        world.answer = _ -> new Delivery.Refused(Delivery.Reason.OTHER, "status 400");
+        world.answer = _ -> new SendResult.Refused(SendResult.FailureReason.OTHER, "status 400");
         start();
         assertReason(
                 post("Down", "1", 15),
@@ -174,7 +178,7 @@ final class DeliveryReasonsTest {
 
     @Test
     void aReceiverThatRepliesLikeShadowModeWasNotified() {
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "shadow mode: recorded, not sent");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "shadow mode: recorded, not sent");
         start();
         assertReason(post("Down", "1", 15), Reason.SENT, "Sent to pager");
     }
@@ -183,7 +187,10 @@ final class DeliveryReasonsTest {
     void aTeamDoesNotGetAnErrorThatItsHistoryLacks() {
         World.Member member = start();
         for (String error : List.of("status 503: secret", "shadow mode: secret")) {
-            world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, error);
+            world.answer =
+                    _ ->
+                            new SendResult.Retryable(
+                                    Duration.ZERO, SendResult.FailureReason.OTHER, error);
             Alert alert = post("Down" + error.length(), "1", 15);
             assertThat(
                             member.pipeline
@@ -213,9 +220,9 @@ final class DeliveryReasonsTest {
                 "Not sent: shadow mode only recorded");
         world.answer =
                 _ ->
-                        new Delivery.TryLater(
+                        new SendResult.Retryable(
                                 Duration.ZERO,
-                                Delivery.Reason.OTHER,
+                                SendResult.FailureReason.OTHER,
                                 "Shadow mode cannot follow Alertmanager: refused");
         assertReason(
                 post("Other", "1", 15),
@@ -242,25 +249,27 @@ final class DeliveryReasonsTest {
 
     @Test
     void anAcknowledgementStopsAnEscalation() {
-        var step = new Terms.Escalation("chat", Duration.ofMinutes(3));
+        var step = new DeliveryPolicy.Escalation("chat", Duration.ofMinutes(3));
         world.outbox =
-                new OutboxTerms(
-                        Terms.DEFAULT,
+                new DeliveryPolicies(
+                        DeliveryPolicy.DEFAULT,
                         Map.of(
                                 "pager",
-                                new Terms(
+                                new DeliveryPolicy(
                                         Optional.empty(),
                                         1,
                                         Duration.ofHours(1),
-                                        Terms.Digest.NEVER,
+                                        DeliveryPolicy.Digest.NEVER,
                                         Optional.empty(),
                                         List.of(step))));
         World.Member member = start();
         Alert down = post("Down", "1", 15);
-        assertThat(World.ears(member, down).getLast().reason()).isEqualTo(Reason.NOT_NEEDED);
+        assertThat(World.integrations(member, down).getLast().reason())
+                .isEqualTo(Reason.NOT_NEEDED);
         member.pipeline.acks().put(down, "ann", "on it", Duration.ofHours(1));
         world.advance(1);
-        assertThat(World.ears(member, down).getLast().reason()).isEqualTo(Reason.ACKNOWLEDGED);
+        assertThat(World.integrations(member, down).getLast().reason())
+                .isEqualTo(Reason.ACKNOWLEDGED);
     }
 
     @Test

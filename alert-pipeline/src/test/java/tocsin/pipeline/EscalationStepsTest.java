@@ -8,8 +8,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Person;
 import tocsin.oncall.Rosters;
@@ -29,9 +29,9 @@ import java.util.Optional;
 
 /// The route's receiver `pager` is first flushed at 10 s, then every 30 s, and repeats after 4 h.
 final class EscalationStepsTest {
-    private static final Delivery REFUSED =
-            new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "401");
-    private static final Delivery DELIVERED = new Delivery.Delivered(Map.of(), "ok");
+    private static final SendResult REFUSED =
+            new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "401");
+    private static final SendResult DELIVERED = new SendResult.Delivered(Map.of(), "ok");
 
     private final World world = new World();
     private final Map<String, Person> people = new HashMap<>();
@@ -250,8 +250,11 @@ final class EscalationStepsTest {
         steps = List.of(to("lead", 0));
         world.answer =
                 _ ->
-                        new Delivery.TryLater(
-                                Duration.ZERO, Delivery.Reason.SERVER_ERROR, "504", outcomeUnknown);
+                        new SendResult.Retryable(
+                                Duration.ZERO,
+                                SendResult.FailureReason.SERVER_ERROR,
+                                "504",
+                                outcomeUnknown);
         Member member = start("a");
         Alert alert = fire(member, "1");
         world.advance(20);
@@ -420,10 +423,10 @@ final class EscalationStepsTest {
         Member member = start("a");
         Alert alert = fire(member, "1");
         world.advance(120);
-        assertThat(World.ears(member, alert))
+        assertThat(World.integrations(member, alert))
                 .filteredOn(each -> each.place().startsWith("ana"))
                 .singleElement()
-                .extracting(Explanation.Ear::why)
+                .extracting(Explanation.IntegrationStatus::why)
                 .asString()
                 .startsWith("Sent to ana")
                 .contains("will not repeat: no longer on call");
@@ -436,7 +439,7 @@ final class EscalationStepsTest {
         Member member = start("a");
         Alert alert = fire(member, "1");
         world.advance(20);
-        assertThat(World.ears(member, alert).getLast().why())
+        assertThat(World.integrations(member, alert).getLast().why())
                 .matches("Will escalate at .* unless acknowledged: ben is next on call for db");
         assertThat(member.pipeline.history().of(alert.fingerprint(), 100))
                 .anyMatch(event -> event.detail().contains("escalated: ana is on call for db"));

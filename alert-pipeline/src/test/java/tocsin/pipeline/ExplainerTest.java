@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.notify.plan.MuteAction;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.routing.RouteSpec;
 
 import java.time.Duration;
@@ -120,25 +120,25 @@ final class ExplainerTest {
 
     @Test
     void theFallbackIsListed() {
-        var fallback = new Terms.Fallback("chat", Duration.ofMinutes(1));
+        var fallback = new DeliveryPolicy.Fallback("chat", Duration.ofMinutes(1));
         world.outbox = World.outbox(Optional.empty(), Optional.of(fallback));
         world.answer =
                 notification ->
                         notification.receiver().equals("chat")
-                                ? new Delivery.Delivered(Map.of(), "ok")
-                                : new Delivery.TryLater(
-                                        Duration.ZERO, Delivery.Reason.OTHER, "down");
+                                ? new SendResult.Delivered(Map.of(), "ok")
+                                : new SendResult.Retryable(
+                                        Duration.ZERO, SendResult.FailureReason.OTHER, "down");
         var a = world.start("a");
         Alert down = world.firing("Down", "1");
         a.post(down);
         world.advance(15);
-        assertThat(World.ears(a, down))
-                .extracting(Explanation.Ear::why)
+        assertThat(World.integrations(a, down))
+                .extracting(Explanation.IntegrationStatus::why)
                 .last()
                 .isEqualTo("Fallback: used only if pager cannot be notified for 1m");
         world.advance(75);
-        assertThat(World.ears(a, down))
-                .extracting(Explanation.Ear::why)
+        assertThat(World.integrations(a, down))
+                .extracting(Explanation.IntegrationStatus::why)
                 .last()
                 .asString()
                 .matches("Sent to chat at 2026-01-01T00:01:\\d\\dZ; .*");

@@ -7,9 +7,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
 import tocsin.notify.RouteLabels;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -17,9 +17,10 @@ import java.util.Map;
 
 /// A notification that hangs or cannot be built holds up no other.
 final class FaultIsolationTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery TIMEOUT =
-            new Delivery.TryLater(Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, "timeout");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult TIMEOUT =
+            new SendResult.Retryable(
+                    Duration.ZERO, FailureReason.CONTEXT_DEADLINE_EXCEEDED, "timeout");
 
     private final World world = new World();
 
@@ -60,10 +61,10 @@ final class FaultIsolationTest {
             a.post(world.firing("Down" + i, "x"));
         }
         world.advance(15);
-        assertThat(a.pipeline.notifications().letters().open())
+        assertThat(a.pipeline.notifications().outboxEntries().open())
                 .hasSize(200)
                 .allSatisfy(entry ->
-                        assertThat(entry.letter().cause())
+                        assertThat(entry.outboxEntry().cause())
                                 .endsWith("internal error: IllegalStateException"));
     }
 

@@ -8,12 +8,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
 import tocsin.notify.plan.MuteAction;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
-import tocsin.outbox.Terms.Escalation;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.DeliveryPolicy.Escalation;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -29,14 +29,14 @@ final class IncidentsTest {
     /// Escalates from `pager` to `chat` after five minutes.
     private void escalate() {
         var terms =
-                new Terms(
+                new DeliveryPolicy(
                         Optional.empty(),
                         128,
                         HOUR,
-                        Terms.Digest.NEVER,
+                        DeliveryPolicy.Digest.NEVER,
                         Optional.empty(),
                         List.of(new Escalation("chat", Duration.ofMinutes(5))));
-        world.outbox = new OutboxTerms(Terms.DEFAULT, Map.of("pager", terms));
+        world.outbox = new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("pager", terms));
     }
 
     /// Posts an alert each minute, as Prometheus does.
@@ -252,12 +252,15 @@ final class IncidentsTest {
     void anIncidentThatWasPerhapsOpenedIsClosed() {
         world.closesIncidents = true;
         var a = world.start("a");
-        world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "504", true);
+        world.answer =
+                _ ->
+                        new SendResult.Retryable(
+                                Duration.ZERO, FailureReason.SERVER_ERROR, "504", true);
         a.post(world.firing("Down", "1"));
         world.advance(12);
         a.post(world.resolved("Down", "1"));
         world.advance(1);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         world.advance(60);
         assertThat(world.sent).last().asString().contains("all alerts resolved: -1");
     }

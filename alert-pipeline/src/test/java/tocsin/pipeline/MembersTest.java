@@ -6,8 +6,8 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.cluster.RendezvousHash;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -169,7 +169,7 @@ final class MembersTest {
     @Test
     void aSenderThatDiesWithinTheSendIsFollowedByAnother() {
         world.sendTakes = Duration.ofSeconds(3);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         a.post(world.firing("Down", "1"));
         world.advance(11);
         assertThat(world.sent).isEmpty();
@@ -218,10 +218,11 @@ final class MembersTest {
 
     @Test
     void aRetriedNotificationIsDeliveredOnce() {
-        world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
+        world.answer =
+                _ -> new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "1"));
         world.advance(25);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         world.advance(30);
         assertThat(world.sent.stream().filter(line -> !line.contains("failed"))).hasSize(1);
     }
@@ -353,12 +354,13 @@ final class MembersTest {
     /// The alert resolves during a receiver outage.
     @Test
     void anUndeliveredAlertIsSentAsFiringBeforeItsResolution() {
-        world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
+        world.answer =
+                _ -> new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "1"));
         world.advance(13);
         a.post(world.resolved("Down", "1"));
         world.advance(1);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         world.advance(300);
         List<String> sent = world.sent.stream().filter(line -> !line.contains("failed")).toList();
         assertThat(sent).hasSize(2);
@@ -370,14 +372,15 @@ final class MembersTest {
     void aRetryDoesNotRepeatAResolvedAlertAsFiring() {
         a.post(world.firing("Down", "1"));
         world.advance(15);
-        world.answer = _ -> new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
+        world.answer =
+                _ -> new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
         a.post(world.firing("Down", "2"));
         for (int i = 0; i < 60 && world.sent.size() < 2; i++) {
             world.advance(1);
         }
         a.post(world.resolved("Down", "1"));
         world.advance(1);
-        world.answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+        world.answer = _ -> new SendResult.Delivered(Map.of(), "ok");
         world.advance(60);
         assertThat(world.sent.stream().filter(line -> !line.contains("failed")))
                 .hasSize(2)

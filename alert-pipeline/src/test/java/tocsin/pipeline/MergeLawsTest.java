@@ -24,7 +24,7 @@ import tocsin.late.missed.BacklogSchema;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
 import tocsin.notify.Muting;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.ReceiptSchema;
 import tocsin.receipt.Ticket;
@@ -35,7 +35,7 @@ import tocsin.replica.Versioned;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSchema;
 import tocsin.silence.RecurringSilence;
-import tocsin.silence.Schedule;
+import tocsin.silence.SilenceWindows;
 import tocsin.timeinterval.TimeInterval;
 
 import java.time.Duration;
@@ -76,7 +76,7 @@ final class MergeLawsTest {
 
     @Test
     void recurringSilences() {
-        var always = new Schedule(List.of(TimeInterval.ALWAYS));
+        var always = new SilenceWindows(List.of(TimeInterval.ALWAYS));
         check(
                 new RecurringSchema(),
                 () ->
@@ -212,7 +212,7 @@ final class MergeLawsTest {
         Supplier<Receipt> receipts =
                 () ->
                         new Receipt(
-                                new Place("ana", "twilio", 1),
+                                new IntegrationId("ana", "twilio", 1),
                                 new Ticket("CA1", member()),
                                 member(),
                                 time(),

@@ -7,8 +7,8 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -27,10 +27,10 @@ final class MinorityTest {
 
     @BeforeEach
     void holdForAMinute() {
-        Terms terms = Terms.DEFAULT;
+        DeliveryPolicy terms = DeliveryPolicy.DEFAULT;
         world.outbox =
-                new OutboxTerms(
-                        new Terms(
+                new DeliveryPolicies(
+                        new DeliveryPolicy(
                                 terms.rate(),
                                 terms.atOnce(),
                                 terms.deadline(),
@@ -103,7 +103,7 @@ final class MinorityTest {
                 .orElseThrow()
                 .ways()
                 .getFirst()
-                .ears()
+                .integrations()
                 .getFirst()
                 .why();
     }

@@ -14,7 +14,7 @@ import tocsin.history.Event;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
@@ -50,7 +50,8 @@ final class MissedIncidentsTest {
         world.answer =
                 notification -> {
                     if (receiverIsDown) {
-                        return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, "down");
+                        return new SendResult.Retryable(
+                                Duration.ZERO, SendResult.FailureReason.OTHER, "down");
                     }
                     for (Alert alert : notification.alerts()) {
                         String to = notification.receiver().equals("pager") ? "" : "chat ";
@@ -63,7 +64,7 @@ final class MissedIncidentsTest {
                                                 ? "-" + seconds(alert.endsAt())
                                                 : ""));
                     }
-                    return new Delivery.Delivered(Map.of(), "ok");
+                    return new SendResult.Delivered(Map.of(), "ok");
                 };
     }
 

@@ -10,8 +10,8 @@ import tocsin.alert.Alert;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Matcher;
 import tocsin.notify.plan.MuteAction;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
 import tocsin.timeinterval.Range;
@@ -177,10 +177,16 @@ final class MutingTest {
     @ParameterizedTest
     @ValueSource(ints = {20, 1200})
     void stepsThatASilenceHasStoppedBeginAgainAfterIt(int seconds) {
-        var steps = List.of(new Terms.Escalation("chat", Duration.ofMinutes(10)));
+        var steps = List.of(new DeliveryPolicy.Escalation("chat", Duration.ofMinutes(10)));
         var policy =
-                new Terms(Optional.empty(), 128, DAY, Terms.Digest.NEVER, Optional.empty(), steps);
-        world.outbox = new OutboxTerms(Terms.DEFAULT, Map.of("pager", policy));
+                new DeliveryPolicy(
+                        Optional.empty(),
+                        128,
+                        DAY,
+                        DeliveryPolicy.Digest.NEVER,
+                        Optional.empty(),
+                        steps);
+        world.outbox = new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("pager", policy));
         Member a = world.start("a", config(DAY));
         a.post(firing("Disk", "critical"));
         world.advance(300);

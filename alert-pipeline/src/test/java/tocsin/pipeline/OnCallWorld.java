@@ -4,10 +4,10 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.notify.Delivery;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
+import tocsin.notify.SendResult;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
 import tocsin.oncall.Person;
@@ -15,8 +15,8 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.Step;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.World.Member;
 import tocsin.problem.ProblemSettings;
 import tocsin.problem.detect.AlarmOutlet;
@@ -41,20 +41,21 @@ import java.util.TreeSet;
 /// Members with Alertmanager's default timers, whose route leads to `pager` and from there to the
 /// schedule `db`. Built-in alerts go to `ops`.
 final class OnCallWorld {
-    static final Delivery REFUSED = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401");
-    static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+    static final SendResult REFUSED =
+            new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "401");
+    static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
 
     final World world = new World();
     final List<Member> members = new ArrayList<>();
     final Map<String, Person> people = new LinkedHashMap<>();
     final Map<String, List<Step>> steps = new HashMap<>();
-    final Map<String, Terms.Fallback> fallbacks = new HashMap<>();
+    final Map<String, DeliveryPolicy.Fallback> fallbacks = new HashMap<>();
     final Set<String> empty = new HashSet<>(Set.of("pager"));
-    final Map<String, Delivery> failing = new HashMap<>();
+    final Map<String, SendResult> failing = new HashMap<>();
     final Map<String, Scope> owners = new HashMap<>();
     final List<Sent> delivered = new ArrayList<>();
-    Optional<Terms.Fallback> defaultFallback = Optional.empty();
+    Optional<DeliveryPolicy.Fallback> defaultFallback = Optional.empty();
     List<RouteSpec> routes = List.of();
     Duration shift = Duration.ofDays(7);
     private final Map<Member, ProblemMonitor> failures = new HashMap<>();
@@ -86,7 +87,7 @@ final class OnCallWorld {
                                     about.alerts().stream()
                                             .filter(alert -> !alert.isResolved(about.now()))
                                             .toList()));
-                    return new Delivery.Delivered(Map.of(), "ok");
+                    return new SendResult.Delivered(Map.of(), "ok");
                 };
     }
 
@@ -156,7 +157,7 @@ final class OnCallWorld {
                     member,
                     new ProblemMonitor(
                             new AlarmOutlet(
-                                    new ProblemMonitor.Parts(
+                                    new ProblemMonitor.Dependencies(
                                             member.own,
                                             member.pipeline,
                                             host,
@@ -218,7 +219,7 @@ final class OnCallWorld {
                 .forEach(person -> person.contacts().forEach(each -> names.add(each.receiver())));
         var integrations =
                 world.config(World.groupedByName()).receivers().getFirst().integrations();
-        var policies = new HashMap<String, Terms>();
+        var policies = new HashMap<String, DeliveryPolicy>();
         fallbacks.forEach((name, to) -> policies.put(name, policy(Optional.of(to))));
         return new PipelineConfig(
                 Route.tree(
@@ -235,10 +236,10 @@ final class OnCallWorld {
                 world.timeIntervals,
                 PipelineConfig.RESOLVE_TIMEOUT,
                 RouteLabels.VERBATIM,
-                new OutboxTerms(policy(defaultFallback), policies));
+                new DeliveryPolicies(policy(defaultFallback), policies));
     }
 
-    private static Terms policy(Optional<Terms.Fallback> fallback) {
+    private static DeliveryPolicy policy(Optional<DeliveryPolicy.Fallback> fallback) {
         return World.outbox(Optional.empty(), fallback).of("pager");
     }
 

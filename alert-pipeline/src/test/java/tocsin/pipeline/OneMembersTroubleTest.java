@@ -6,9 +6,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.outbox.Place;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.outbox.IntegrationId;
 import tocsin.pipeline.OnCallWorld.Sent;
 import tocsin.pipeline.World.Member;
 
@@ -21,18 +21,18 @@ import java.util.Map;
 /// incident has twelve groups, so that every member goes first for some.
 final class OneMembersTroubleTest {
     private static final int GROUPS = 12;
-    private static final Place ANA = new Place("ana", "webhook", 0);
-    private static final Delivery MAINTENANCE =
-            new Delivery.TryLater(Duration.ofMinutes(10), Reason.SERVER_ERROR, "503");
-    private static final Delivery TIMEOUT =
-            new Delivery.TryLater(
-                    Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, "timed out", true);
+    private static final IntegrationId ANA = new IntegrationId("ana", "webhook", 0);
+    private static final SendResult MAINTENANCE =
+            new SendResult.Retryable(Duration.ofMinutes(10), FailureReason.SERVER_ERROR, "503");
+    private static final SendResult TIMEOUT =
+            new SendResult.Retryable(
+                    Duration.ZERO, FailureReason.CONTEXT_DEADLINE_EXCEEDED, "timed out", true);
 
     private final OnCallWorld onCall = new OnCallWorld();
     private final World world = onCall.world;
 
     /// By member, the result of its requests to Ana.
-    private final Map<String, Delivery> troubles = new HashMap<>();
+    private final Map<String, SendResult> troubles = new HashMap<>();
 
     private int incidents;
 
@@ -205,7 +205,9 @@ final class OneMembersTroubleTest {
         if (isTest) {
             notifications.tested(ANA);
         } else {
-            notifications.letters().retry(notifications.letters().open().getFirst().key());
+            notifications
+                    .outboxEntries()
+                    .retry(notifications.outboxEntries().open().getFirst().key());
         }
         world.advance(5);
         assertThat(onCall.members).allMatch(member -> failures(member) == 0);

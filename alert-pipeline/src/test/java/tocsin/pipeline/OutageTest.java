@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.outbox.Terms;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.World.Member;
 import tocsin.routing.RouteSpec;
 
@@ -21,9 +21,9 @@ import java.util.Optional;
 /// Receiver outages that outlast an alert's expiry. Prometheus sets it four minutes ahead and
 /// refreshes it each minute.
 final class OutageTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
 
     private final World world = new World();
     private final List<Alert> firing = new ArrayList<>();
@@ -133,7 +133,8 @@ final class OutageTest {
     @Test
     void withoutSendResolvedNoEmptyMessageIsSent() {
         world.sendResolved = false;
-        world.outbox = World.outbox(Optional.of(new Terms.Rate(0.01, 1)), Optional.empty());
+        world.outbox =
+                World.outbox(Optional.of(new DeliveryPolicy.Rate(0.01, 1)), Optional.empty());
         Member a = world.start("a");
         a.post(world.firing("Down", "1"));
         world.advance(15);
@@ -151,7 +152,7 @@ final class OutageTest {
 
     @Test
     void afterRecoveryAFallbackGetsOnlyItsResolutions() {
-        var fallback = new Terms.Fallback("chat", Duration.ofSeconds(60));
+        var fallback = new DeliveryPolicy.Fallback("chat", Duration.ofSeconds(60));
         world.outbox = World.outbox(Optional.empty(), Optional.of(fallback));
         world.answer = notification -> notification.receiver().equals("chat") ? OK : DOWN;
         Member a = world.start("a");

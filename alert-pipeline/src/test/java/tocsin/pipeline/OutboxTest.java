@@ -11,13 +11,13 @@ import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.nflog.SharedEntry;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxSchema;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -28,10 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 
 final class OutboxTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
-    private static final Delivery NO = new Delivery.Refused(Reason.CLIENT_ERROR, "400");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
+    private static final SendResult NO = new SendResult.Refused(FailureReason.CLIENT_ERROR, "400");
 
     private final World world = new World();
 
@@ -40,29 +40,30 @@ final class OutboxTest {
         world.answer = _ -> OK;
     }
 
-    private static OutboxTerms terms(
-            Optional<Terms.Rate> rate,
+    private static DeliveryPolicies terms(
+            Optional<DeliveryPolicy.Rate> rate,
             Duration deadline,
-            Terms.Digest digest,
-            Optional<Terms.Fallback> fallback) {
-        var pager = new Terms(rate, 128, deadline, digest, fallback, List.of());
-        return new OutboxTerms(Terms.DEFAULT, Map.of("pager", pager));
+            DeliveryPolicy.Digest digest,
+            Optional<DeliveryPolicy.Fallback> fallback) {
+        var pager = new DeliveryPolicy(rate, 128, deadline, digest, fallback, List.of());
+        return new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("pager", pager));
     }
 
-    private static OutboxTerms rate(double perSecond, int burst, Terms.Digest digest) {
+    private static DeliveryPolicies rate(
+            double perSecond, int burst, DeliveryPolicy.Digest digest) {
         return terms(
-                Optional.of(new Terms.Rate(perSecond, burst)),
+                Optional.of(new DeliveryPolicy.Rate(perSecond, burst)),
                 Duration.ofHours(24),
                 digest,
                 Optional.empty());
     }
 
-    private static OutboxTerms deadline(Duration deadline) {
-        return terms(Optional.empty(), deadline, Terms.Digest.NEVER, Optional.empty());
+    private static DeliveryPolicies deadline(Duration deadline) {
+        return terms(Optional.empty(), deadline, DeliveryPolicy.Digest.NEVER, Optional.empty());
     }
 
-    private static List<Letters.Entry> letters(Member member) {
-        return member.pipeline.notifications().letters().open();
+    private static List<Outbox.Entry> outboxEntries(Member member) {
+        return member.pipeline.notifications().outboxEntries().open();
     }
 
     private List<String> successes() {
@@ -79,14 +80,14 @@ final class OutboxTest {
         world.advance(60);
         a.post(world.resolved("Down", "1"), world.firing("Down", "2"));
         world.advance(90);
-        assertThat(letters(a)).hasSize(1);
-        assertThat(letters(a).getFirst().letter().cause()).isEqualTo("503");
+        assertThat(outboxEntries(a)).hasSize(1);
+        assertThat(outboxEntries(a).getFirst().outboxEntry().cause()).isEqualTo("503");
         world.answer = _ -> OK;
         world.advance(70);
         assertThat(world.delivered())
                 .containsExactly(
                         "pager, first notification: +1 +2", "pager, some alerts resolved: -1 +2");
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
     }
 
     @Test
@@ -117,7 +118,7 @@ final class OutboxTest {
         world.advance(120);
         assertThat(world.delivered())
                 .containsExactly("pager, first notification: +1", "pager, all alerts resolved: -1");
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
     }
 
     @Test
@@ -147,7 +148,7 @@ final class OutboxTest {
         Member again = world.start("a");
         world.advance(6);
         assertThat(successes()).hasSize(1);
-        assertThat(letters(again)).isEmpty();
+        assertThat(outboxEntries(again)).isEmpty();
     }
 
     @Test
@@ -162,8 +163,8 @@ final class OutboxTest {
         before.open(new OutboxSchema(), world.loop)
                 .put(
                         key,
-                        new Letter(
-                                Letter.State.PENDING,
+                        new OutboxEntry(
+                                OutboxEntry.State.PENDING,
                                 world.start,
                                 world.start,
                                 7,
@@ -179,12 +180,12 @@ final class OutboxTest {
                 .singleElement()
                 .asString()
                 .endsWith("s pager, all alerts resolved: -1");
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
     }
 
     @Test
     void theRateLimitIsEnforced() {
-        world.outbox = rate(0.5, 2, Terms.Digest.NEVER);
+        world.outbox = rate(0.5, 2, DeliveryPolicy.Digest.NEVER);
         var a = world.start("a");
         for (int i = 0; i < 6; i++) {
             a.post(world.firing("Down" + i, "x" + i));
@@ -192,14 +193,14 @@ final class OutboxTest {
         world.advance(15);
         assertThat(world.sent.stream().map(line -> line.split("s ", 2)[0]))
                 .containsExactly("10", "10", "12", "14");
-        assertThat(letters(a)).hasSize(2);
+        assertThat(outboxEntries(a)).hasSize(2);
         world.advance(5);
         assertThat(world.sent).hasSize(6).doesNotHaveDuplicates();
     }
 
     @Test
     void aCrashWithABacklogLosesNone() {
-        world.outbox = rate(0.5, 2, Terms.Digest.NEVER);
+        world.outbox = rate(0.5, 2, DeliveryPolicy.Digest.NEVER);
         var a = world.start("a");
         for (int i = 0; i < 6; i++) {
             a.post(world.firing("Down" + i, "x" + i));
@@ -213,7 +214,7 @@ final class OutboxTest {
 
     @Test
     void membersShareTheRateLimit() {
-        world.outbox = rate(1, 1, Terms.Digest.NEVER);
+        world.outbox = rate(1, 1, DeliveryPolicy.Digest.NEVER);
         var a = world.start("a");
         world.start("b");
         for (int i = 0; i < 40; i++) {
@@ -228,7 +229,9 @@ final class OutboxTest {
     @Test
     void retryAfterPausesAllGroups() {
         world.answer =
-                _ -> new Delivery.TryLater(Duration.ofSeconds(20), Reason.RATE_LIMITED, "429");
+                _ ->
+                        new SendResult.Retryable(
+                                Duration.ofSeconds(20), FailureReason.RATE_LIMITED, "429");
         var a = world.start("a");
         a.post(world.firing("Down1", "1"));
         world.advance(11);
@@ -242,7 +245,7 @@ final class OutboxTest {
 
     @Test
     void aDigestIsRecordedForEachGroup() {
-        world.outbox = rate(0.1, 1, new Terms.Digest(10, Duration.ofSeconds(5)));
+        world.outbox = rate(0.1, 1, new DeliveryPolicy.Digest(10, Duration.ofSeconds(5)));
         var a = world.start("a");
         for (int i = 0; i < 30; i++) {
             a.post(world.firing("Down" + i, "x" + i));
@@ -252,7 +255,7 @@ final class OutboxTest {
         assertThat(world.sent.getLast()).startsWith("20s pager, digest of 29 groups: ");
         world.advance(60);
         assertThat(world.sent).hasSize(2);
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
         a.post(world.resolved("Down3", "x3"));
         world.advance(60);
         assertThat(world.sent.getLast()).endsWith("pager, all alerts resolved: -x3");
@@ -261,7 +264,7 @@ final class OutboxTest {
     @Test
     void incidentsAreNeverDigested() {
         world.closesIncidents = true;
-        world.outbox = rate(1, 1, new Terms.Digest(10, Duration.ofSeconds(5)));
+        world.outbox = rate(1, 1, new DeliveryPolicy.Digest(10, Duration.ofSeconds(5)));
         var a = world.start("a");
         for (int i = 0; i < 30; i++) {
             a.post(world.firing("Down" + i, "x" + i));
@@ -276,8 +279,8 @@ final class OutboxTest {
                 terms(
                         Optional.empty(),
                         Duration.ofHours(24),
-                        Terms.Digest.NEVER,
-                        Optional.of(new Terms.Fallback("chat", Duration.ofSeconds(60))));
+                        DeliveryPolicy.Digest.NEVER,
+                        Optional.of(new DeliveryPolicy.Fallback("chat", Duration.ofSeconds(60))));
         world.answer = notification -> notification.receiver().equals("chat") ? OK : DOWN;
         var a = world.start("a");
         a.post(world.firing("Down", "1"));
@@ -311,14 +314,14 @@ final class OutboxTest {
         world.advance(600);
         assertThat(world.sent).hasSize(tries);
         assertThat(a.pipeline.views().groups(_ -> true, _ -> true)).isEmpty();
-        Letters.Entry dead = letters(a).getFirst();
-        assertThat(dead.letter().state()).isEqualTo(Letter.State.DEAD);
-        assertThat(dead.letter().ends()).hasSize(1);
+        Outbox.Entry dead = outboxEntries(a).getFirst();
+        assertThat(dead.outboxEntry().state()).isEqualTo(OutboxEntry.State.DEAD);
+        assertThat(dead.outboxEntry().ends()).hasSize(1);
         world.answer = _ -> OK;
-        assertThat(a.pipeline.notifications().letters().retry(dead.key())).isTrue();
+        assertThat(a.pipeline.notifications().outboxEntries().retry(dead.key())).isTrue();
         world.advance(1);
         assertThat(successes().getLast()).endsWith("pager, all alerts resolved: -1");
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
     }
 
     @Test
@@ -329,11 +332,12 @@ final class OutboxTest {
         a.post(world.firing("Down", "1"));
         world.advance(45);
         assertThat(world.sent).hasSize(2);
-        assertThat(letters(a).getFirst().letter().state()).isEqualTo(Letter.State.DEAD);
+        assertThat(outboxEntries(a).getFirst().outboxEntry().state())
+                .isEqualTo(OutboxEntry.State.DEAD);
         world.answer = _ -> OK;
         world.advance(30);
         assertThat(successes()).hasSize(1);
-        assertThat(letters(a)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
     }
 
     @Test
@@ -342,7 +346,7 @@ final class OutboxTest {
         world.answer = _ -> NO;
         a.post(world.firing("Down", "1"));
         world.advance(15);
-        a.pipeline.notifications().letters().drop(letters(a).getFirst().key());
+        a.pipeline.notifications().outboxEntries().drop(outboxEntries(a).getFirst().key());
         world.answer = _ -> OK;
         world.advance(61);
         assertThat(successes()).isEmpty();
@@ -359,12 +363,12 @@ final class OutboxTest {
         a.post(world.firing("Down", "1"));
         world.advance(25);
         world.answer = _ -> OK;
-        assertThat(letters(a)).hasSize(1);
-        b.pipeline.notifications().letters().retry(letters(b).getFirst().key());
+        assertThat(outboxEntries(a)).hasSize(1);
+        b.pipeline.notifications().outboxEntries().retry(outboxEntries(b).getFirst().key());
         world.advance(3);
         assertThat(successes()).hasSize(1);
-        assertThat(letters(a)).isEmpty();
-        assertThat(letters(b)).isEmpty();
+        assertThat(outboxEntries(a)).isEmpty();
+        assertThat(outboxEntries(b)).isEmpty();
     }
 
     @Test

@@ -18,7 +18,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.oncall.Person;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,7 +111,8 @@ final class PagingPropertyTest {
         }
         team.steps.put("pager", steps);
         if (random.nextBoolean()) {
-            team.defaultFallback = Optional.of(new Terms.Fallback("sms", Duration.ofMinutes(10)));
+            team.defaultFallback =
+                    Optional.of(new DeliveryPolicy.Fallback("sms", Duration.ofMinutes(10)));
         }
     }
 

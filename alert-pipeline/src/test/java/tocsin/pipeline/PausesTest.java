@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
 import tocsin.outbox.Health;
+import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Pause;
 import tocsin.outbox.PauseSchema;
-import tocsin.outbox.Place;
 import tocsin.pipeline.World.Member;
 
 import java.time.Duration;
@@ -18,11 +18,11 @@ import java.util.Map;
 
 /// A destination's pauses and outages reach all members and survive a crash.
 final class PausesTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Reason.SERVER_ERROR, "503");
-    private static final Delivery ALONE =
-            new Delivery.TryLater(Duration.ofMinutes(5), Reason.RATE_LIMITED, "429");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503");
+    private static final SendResult ALONE =
+            new SendResult.Retryable(Duration.ofMinutes(5), FailureReason.RATE_LIMITED, "429");
 
     private final World world = new World();
 
@@ -84,7 +84,9 @@ final class PausesTest {
         Member a = world.start("a");
         world.start("b");
         world.answer =
-                _ -> new Delivery.TryLater(Duration.ofMinutes(1), Reason.RATE_LIMITED, "429");
+                _ ->
+                        new SendResult.Retryable(
+                                Duration.ofMinutes(1), FailureReason.RATE_LIMITED, "429");
         a.post(world.firing("Down", "busy"));
         world.advance(11);
         world.advance(2);
@@ -119,7 +121,7 @@ final class PausesTest {
         world.advance(100);
         assertThat(world.sent).hasSize(2);
         assertThat(world.sent.getLast()).contains(" chat, first notification");
-        assertThat(a.pipeline.notifications().letters().open()).isEmpty();
+        assertThat(a.pipeline.notifications().outboxEntries().open()).isEmpty();
     }
 
     @Test
@@ -150,8 +152,8 @@ final class PausesTest {
         a.post(world.firing("Down", "1"));
         world.advance(11);
         world.answer = _ -> OK;
-        var letters = a.pipeline.notifications().letters();
-        letters.retry(letters.open().getFirst().key());
+        var outboxEntries = a.pipeline.notifications().outboxEntries();
+        outboxEntries.retry(outboxEntries.open().getFirst().key());
         world.advance(1);
         assertThat(world.sent).hasSize(2);
     }
@@ -162,7 +164,7 @@ final class PausesTest {
                 .start("a")
                 .open(new PauseSchema(), world.loop)
                 .put(
-                        new Place("pager", "webhook", 0),
+                        new IntegrationId("pager", "webhook", 0),
                         new Pause(world.start, world.start.plus(Duration.ofDays(1)), false));
         world.advance(1);
         world.network.crash("a");

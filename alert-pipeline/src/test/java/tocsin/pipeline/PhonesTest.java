@@ -9,21 +9,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Person;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.Step;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Place;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.World.Member;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
@@ -125,14 +125,14 @@ final class PhonesTest {
         var notifier =
                 new Notifier() {
                     @Override
-                    public Delivery send(SendRequest request) {
+                    public SendResult send(SendRequest request) {
                         Notification notification = request.notification();
                         if (name.equals("first") && refused.contains(world.sender)) {
                             return OnCallWorld.REFUSED;
                         }
                         if (failures-- > 0) {
-                            return new Delivery.TryLater(
-                                    Duration.ZERO, Delivery.Reason.RATE_LIMITED, "429");
+                            return new SendResult.Retryable(
+                                    Duration.ZERO, SendResult.FailureReason.RATE_LIMITED, "429");
                         }
                         String id = String.valueOf(accepted.size());
                         accepted.add(notification);
@@ -144,7 +144,7 @@ final class PhonesTest {
                                                 name,
                                                 notification.alerts().size()));
                         requests.put(notification, request);
-                        return new Delivery.Delivered(Map.of(), "queued")
+                        return new SendResult.Delivered(Map.of(), "queued")
                                 .withTicket(new Ticket(id, "reply-" + id));
                     }
 
@@ -284,7 +284,7 @@ final class PhonesTest {
         world.outbox =
                 World.outbox(
                         Optional.empty(),
-                        Optional.of(new Terms.Fallback("second", Duration.ofMinutes(2))));
+                        Optional.of(new DeliveryPolicy.Fallback("second", Duration.ofMinutes(2))));
         PipelineConfig config =
                 world.config(
                                 World.groupedByName(
@@ -298,9 +298,9 @@ final class PhonesTest {
         fire("Down");
         world.advance(100);
         assertThat(sent).containsExactly("10s pager 1");
-        assertThat(members.getFirst().pipeline.notifications().letters().open())
+        assertThat(members.getFirst().pipeline.notifications().outboxEntries().open())
                 .singleElement()
-                .matches(entry -> entry.letter().state() == Letter.State.DEAD);
+                .matches(entry -> entry.outboxEntry().state() == OutboxEntry.State.DEAD);
 
         world.advance(100);
         assertThat(sent).filteredOn(line -> line.contains("pager")).hasSize(2);
@@ -309,7 +309,7 @@ final class PhonesTest {
         outcome = REACHED;
         world.advance(3_600);
         assertThat(sent).hasSize(4).last().asString().contains("pager");
-        assertThat(members.getFirst().pipeline.notifications().letters().open()).isEmpty();
+        assertThat(members.getFirst().pipeline.notifications().outboxEntries().open()).isEmpty();
     }
 
     @Test
@@ -652,7 +652,7 @@ final class PhonesTest {
         var result =
                 member.pipeline
                         .replies()
-                        .acknowledge(Set.of(new Place(receiver, "twilio", 0)), key, "")
+                        .acknowledge(Set.of(new IntegrationId(receiver, "twilio", 0)), key, "")
                         .toCompletableFuture();
         world.advance(1);
         assertThat(result).isDone();

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendResult;
 import tocsin.routing.RouteSpec;
 
 import java.time.Duration;
@@ -19,9 +19,9 @@ import java.util.Optional;
 
 /// Muting and edited routes neither cancel a page nor close an incident too early or never.
 final class RouteChangesTest {
-    private static final Delivery OK = new Delivery.Delivered(Map.of(), "ok");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+    private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
     private static final String FIRING = "pager, first notification: +1";
     private static final String RESOLVED = "pager, all alerts resolved: -1";
 

@@ -13,12 +13,12 @@ import tocsin.pipeline.World.Member;
 import tocsin.silence.NoticeSettings;
 import tocsin.silence.RecurringSilence;
 import tocsin.silence.RecurringSilences;
-import tocsin.silence.Schedule;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceAnswer;
 import tocsin.silence.SilencePolicy;
 import tocsin.silence.SilenceRequest;
 import tocsin.silence.SilenceSettings;
+import tocsin.silence.SilenceWindows;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 
@@ -46,7 +46,7 @@ class SilenceAutomationTest {
             new RecurringSilence(
                     "hourly",
                     List.of(DISK),
-                    new Schedule(
+                    new SilenceWindows(
                             List.of(
                                     new TimeInterval(
                                             Optional.of(

@@ -8,7 +8,7 @@ import tocsin.alert.Alert;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
 import tocsin.quota.Quotas;
@@ -131,7 +131,7 @@ class TeamLimitsTest {
     @Test
     void aFloodOfNotificationsWaitsOutsideASharedReceiversQueueAndIsNotLost() {
         limits.put(Limit.NOTIFICATIONS_PER_MINUTE, 6L);
-        world.outbox = World.outbox(Optional.of(new Terms.Rate(1, 10)), Optional.empty());
+        world.outbox = World.outbox(Optional.of(new DeliveryPolicy.Rate(1, 10)), Optional.empty());
         var a =
                 start(
                         world.config(

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.World.Member;
 import tocsin.quota.TokenBucket;
 
@@ -22,8 +22,8 @@ import java.util.function.Predicate;
 
 /// A provider that responds with 429, and without `Retry-After`, gets a storm at its own pace.
 final class ThrottlingTest {
-    private static final Delivery OVER_RATE =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.RATE_LIMITED, "429");
+    private static final SendResult OVER_RATE =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.RATE_LIMITED, "429");
 
     private final World world = new World();
     private final List<Instant> accepted = new ArrayList<>();
@@ -46,7 +46,7 @@ final class ThrottlingTest {
                         return OVER_RATE;
                     }
                     accepted.add(world.loop.now());
-                    return new Delivery.Delivered(Map.of(), "ok");
+                    return new SendResult.Delivered(Map.of(), "ok");
                 };
         var config =
                 world.config(
@@ -190,7 +190,8 @@ final class ThrottlingTest {
     void aProviderThatAcceptsNothingIsDownAndGetsFewRequests() {
         var notifications = storm(1, 100, () -> false).pipeline.notifications();
 
-        assertThat(notifications.isDown(notifications.letters().open().getFirst().key())).isTrue();
+        assertThat(notifications.isDown(notifications.outboxEntries().open().getFirst().key()))
+                .isTrue();
         assertThat(world.sent).hasSizeLessThan(600);
     }
 }

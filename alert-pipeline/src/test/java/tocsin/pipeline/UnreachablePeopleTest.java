@@ -19,7 +19,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.oncall.DeadEnd;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +46,8 @@ final class UnreachablePeopleTest {
     @Test
     void aRefusalPagesTheFallbackOnceAndLeavesLaterStepsTheirTime() {
         refuse("ana");
-        team.defaultFallback = Optional.of(new Terms.Fallback("lead", Duration.ofSeconds(60)));
+        team.defaultFallback =
+                Optional.of(new DeliveryPolicy.Fallback("lead", Duration.ofSeconds(60)));
         Alert alert = fireUntil(1000);
         assertThat(team.verdict(alert)).contains("ana of db cannot be reached");
         team.resolve(alert);
@@ -103,7 +104,7 @@ final class UnreachablePeopleTest {
     @ValueSource(strings = {"pager", "ana"})
     void theOutboxsFallbackCoversSteps(String receiver) {
         refuse("ana");
-        team.fallbacks.put(receiver, new Terms.Fallback("sms", Duration.ofSeconds(100)));
+        team.fallbacks.put(receiver, new DeliveryPolicy.Fallback("sms", Duration.ofSeconds(100)));
         fireUntil(800);
         assertThat(team.sent()).containsExactly("35s lead", "130s sms");
     }
@@ -111,7 +112,7 @@ final class UnreachablePeopleTest {
     @Test
     void aFallbackMayConsistOfSteps() {
         team.routes = List.of(route("sms", Matcher.equal("alertname", "Down")));
-        team.fallbacks.put("sms", new Terms.Fallback("pager", Duration.ofSeconds(100)));
+        team.fallbacks.put("sms", new DeliveryPolicy.Fallback("pager", Duration.ofSeconds(100)));
         refuse("sms");
         fireUntil(1100);
         assertThat(team.sent()).containsExactly("130s ana", "1030s ben");
@@ -169,7 +170,8 @@ final class UnreachablePeopleTest {
 
     @Test
     void aFallbackThatIsNoLongerNeededIsNotPagedAfterASilence() {
-        team.defaultFallback = Optional.of(new Terms.Fallback("sms", Duration.ofSeconds(60)));
+        team.defaultFallback =
+                Optional.of(new DeliveryPolicy.Fallback("sms", Duration.ofSeconds(60)));
         refuse("ana");
         fireUntil(100);
         team.silence(400);
@@ -194,7 +196,7 @@ final class UnreachablePeopleTest {
     void aReceiverWithoutStepsRaisesItOnlyWithAFallback(boolean hasFallback) {
         team.routes = List.of(route("sms", Matcher.equal("alertname", "Down")));
         team.defaultFallback =
-                Optional.of(new Terms.Fallback("lead", Duration.ofSeconds(60)))
+                Optional.of(new DeliveryPolicy.Fallback("lead", Duration.ofSeconds(60)))
                         .filter(_ -> hasFallback);
         refuse("sms", "lead");
         fireUntil(80);

@@ -9,7 +9,6 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.loop.EventLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
@@ -17,10 +16,11 @@ import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.notify.plan.MuteAction;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
-import tocsin.pipeline.Explanation.Ear;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.pipeline.Explanation.IntegrationStatus;
 import tocsin.replica.Replication;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
@@ -58,10 +58,11 @@ final class World {
     final Map<String, Set<String>> senders = new HashMap<>();
 
     boolean recordsOnly;
-    Function<Notification, Delivery> answer = _ -> new Delivery.Delivered(Map.of(), "ok");
+    Function<Notification, SendResult> answer = _ -> new SendResult.Delivered(Map.of(), "ok");
 
     /// Replaces [#answer] in a test that needs the whole request.
-    Function<SendRequest, Delivery> answerRequest = request -> answer.apply(request.notification());
+    Function<SendRequest, SendResult> answerRequest =
+            request -> answer.apply(request.notification());
 
     Duration sendTakes = Duration.ZERO;
     final Map<String, Duration> slowSenders = new HashMap<>();
@@ -85,7 +86,7 @@ final class World {
     boolean namesInMetrics;
     boolean heapIsFull;
     int maxGroups;
-    OutboxTerms outbox = OutboxTerms.DEFAULT;
+    DeliveryPolicies outbox = DeliveryPolicies.DEFAULT;
     Map<String, List<TimeInterval>> timeIntervals = Map.of();
 
     /// Members that cannot reach the receiver.
@@ -112,7 +113,7 @@ final class World {
             this.replication = network.start(name);
             this.pipeline =
                     new AlertPipeline(
-                            new AlertPipeline.Parts(
+                            new AlertPipeline.Dependencies(
                                     own,
                                     send ->
                                             own.after(
@@ -294,10 +295,17 @@ final class World {
     }
 
     /// A delivery policy for `pager`.
-    static OutboxTerms outbox(Optional<Terms.Rate> rate, Optional<Terms.Fallback> fallback) {
+    static DeliveryPolicies outbox(
+            Optional<DeliveryPolicy.Rate> rate, Optional<DeliveryPolicy.Fallback> fallback) {
         var pager =
-                new Terms(rate, 128, Duration.ofHours(24), Terms.Digest.NEVER, fallback, List.of());
-        return new OutboxTerms(Terms.DEFAULT, Map.of("pager", pager));
+                new DeliveryPolicy(
+                        rate,
+                        128,
+                        Duration.ofHours(24),
+                        DeliveryPolicy.Digest.NEVER,
+                        fallback,
+                        List.of());
+        return new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("pager", pager));
     }
 
     /// `group_by: [alertname]`, 10 s, 30 s, 2 min.
@@ -383,7 +391,7 @@ final class World {
         }
 
         @Override
-        public Delivery send(SendRequest request) {
+        public SendResult send(SendRequest request) {
             requests.add(request.notification());
             return receive(request);
         }
@@ -404,11 +412,12 @@ final class World {
         send.run();
     }
 
-    private Delivery receive(SendRequest request) {
+    private SendResult receive(SendRequest request) {
         Notification notification = request.notification();
-        Delivery delivery =
+        SendResult delivery =
                 refuses.test(sender)
-                        ? new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, "no route")
+                        ? new SendResult.Retryable(
+                                Duration.ZERO, SendResult.FailureReason.OTHER, "no route")
                         : answerRequest.apply(request);
         senders.computeIfAbsent(notification.groupKey(), _ -> new HashSet<>()).add(sender);
         sent.add(
@@ -418,7 +427,7 @@ final class World {
                                 notification.receiver(),
                                 notification.reason(),
                                 list(notification),
-                                delivery instanceof Delivery.Delivered ? "" : " (failed)"));
+                                delivery instanceof SendResult.Delivered ? "" : " (failed)"));
         return delivery;
     }
 
@@ -498,17 +507,17 @@ final class World {
     }
 
     static String why(Member member, Alert alert) {
-        return ears(member, alert).getFirst().why();
+        return integrations(member, alert).getFirst().why();
     }
 
     /// The explanation for each target of the alert's first route.
-    static List<Ear> ears(Member member, Alert alert) {
+    static List<IntegrationStatus> integrations(Member member, Alert alert) {
         return member.pipeline
                 .explain(
                         alert.fingerprint(), member.pipeline.history().of(alert.fingerprint(), 100))
                 .orElseThrow()
                 .ways()
                 .getFirst()
-                .ears();
+                .integrations();
     }
 }

@@ -112,7 +112,7 @@ final class AntiEntropy<K, V> {
             return false;
         }
         if (theirs.root() == digest.root() && theirs.count() == digest.count()) {
-            inStep(from, queue);
+            inSync(from, queue);
             if (!theirs.answer()) {
                 sendRoot(from, horizon, true);
             }
@@ -137,8 +137,8 @@ final class AntiEntropy<K, V> {
         }
     }
 
-    private void inStep(String peer, PeerDeltaQueue<K> queue) {
-        queue.inStep();
+    private void inSync(String peer, PeerDeltaQueue<K> queue) {
+        queue.inSync();
         if (authorities.contains(peer)) {
             authority = true;
         }

@@ -180,8 +180,8 @@ final class LogWriter<K> {
             if (failure == null && refused.isEmpty()) {
                 then.accept(Optional.empty());
             } else {
-                String why = trouble().orElse(String.valueOf(failure));
-                then.accept(Optional.of(new NotDurableException(why)));
+                String reason = trouble().orElse(String.valueOf(failure));
+                then.accept(Optional.of(new NotDurableException(reason)));
             }
         });
     }

@@ -506,8 +506,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     }
 
     /// Whether this copy has been seen equal to its peers', or is optional and has timed out.
-    boolean isInStep() {
-        return queues.areInStep()
+    boolean isInSync() {
+        return queues.areInSync()
                 || (!schema.isAwaited()
                         && loop.monotonicNanos() - openedNanos > ASKED_FOR.toNanos());
     }

@@ -86,7 +86,9 @@ public final class Mesh implements Replication, AutoCloseable {
         links.watch(skews::peersChanged);
         links.receive(this::received);
         links.watch(() ->
-                replicas.values().forEach(replica -> replica.loop().surely(replica::peersChanged)));
+                replicas.values()
+                        .forEach(
+                                replica -> replica.loop().executeUnbounded(replica::peersChanged)));
     }
 
     @Override
@@ -114,7 +116,7 @@ public final class Mesh implements Replication, AutoCloseable {
                 throw new IllegalStateException("the map " + schema.name() + " is open already");
             }
             var _ = firstOpened.complete(owner.monotonicNanos());
-            replica.loop().surely(() -> replica.open(firstOpened.resultNow()));
+            replica.loop().executeUnbounded(() -> replica.open(firstOpened.resultNow()));
             return replica;
         } catch (IOException e) {
             throw new UncheckedIOException(
@@ -268,17 +270,17 @@ public final class Mesh implements Replication, AutoCloseable {
 
     /// Whether all maps have been seen in sync with each live peer. Must not be called on a map's
     /// loop.
-    public boolean isInStep() {
-        return inStep().join();
+    public boolean isInSync() {
+        return inSync().join();
     }
 
-    /// The asynchronous form of [#isInStep].
-    public CompletableFuture<Boolean> inStep() {
+    /// The asynchronous form of [#isInSync].
+    public CompletableFuture<Boolean> inSync() {
         CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
         for (MapReplica<?, ?> replica : replicas.values()) {
             all =
                     all.thenCombine(
-                            CompletableFuture.supplyAsync(replica::isInStep, replica.loop()),
+                            CompletableFuture.supplyAsync(replica::isInSync, replica.loop()),
                             Boolean::logicalAnd);
         }
         return all;

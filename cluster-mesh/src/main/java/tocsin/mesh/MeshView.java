@@ -36,6 +36,6 @@ public record MeshView(String self, List<Member> members, List<MapView> maps) {
     ///
     /// @param lag the age of its oldest unacknowledged change
     /// @param waiting the number of unacknowledged entries
-    /// @param inStep whether it has been in sync since it joined
-    public record Peer(String name, Duration lag, int waiting, boolean inStep) {}
+    /// @param inSync whether it has been in sync since it joined
+    public record Peer(String name, Duration lag, int waiting, boolean inSync) {}
 }

@@ -1,17 +1,17 @@
 package tocsin.mesh;
 
 import tocsin.loop.EventLoop;
-import tocsin.loop.Heartbeat;
+import tocsin.loop.PauseDetector;
 
 /// Counts the pauses of one loop, after each of which its maps fetch the peers' state. Any work of
 /// any map shows that the loop runs, so a timer that waits behind others is not taken for a pause.
 /// Confined to that loop.
 final class PauseCounter {
-    private final Heartbeat heartbeat;
+    private final PauseDetector heartbeat;
     private long ended;
 
     PauseCounter(EventLoop loop) {
-        heartbeat = new Heartbeat(loop);
+        heartbeat = new PauseDetector(loop);
     }
 
     /// Records that the loop runs.

@@ -46,7 +46,7 @@ final class PeerDeltaQueue<K> {
     private long sentAtNanos;
     private long behindSinceNanos;
     private int backoff = 1;
-    private boolean inStep;
+    private boolean inSync;
     private boolean peerIsEmpty;
     private long compareAtTick;
     private int comparePause = 1;
@@ -87,7 +87,7 @@ final class PeerDeltaQueue<K> {
         var oldest = dirty.entrySet().iterator();
         oldest.next().getValue().forEach(Confirmation.Asked::lost);
         oldest.remove();
-        inStep = false;
+        inSync = false;
         return true;
     }
 
@@ -130,12 +130,12 @@ final class PeerDeltaQueue<K> {
     }
 
     /// Whether the two copies have been seen to be equal.
-    boolean isInStep() {
-        return inStep;
+    boolean isInSync() {
+        return inSync;
     }
 
-    void inStep() {
-        inStep = true;
+    void inSync() {
+        inSync = true;
         stateReceived();
         comparePause = 1;
     }
@@ -205,7 +205,7 @@ final class PeerDeltaQueue<K> {
         if (!isIdle() || tick < compareAtTick) {
             return false;
         }
-        compareAtTick = inStep ? (tick / every + 1) * every : tick + comparePause;
+        compareAtTick = inSync ? (tick / every + 1) * every : tick + comparePause;
         comparePause = Math.min(2 * comparePause, SLOWEST_COMPARING);
         return true;
     }
@@ -303,7 +303,7 @@ final class PeerDeltaQueue<K> {
         inFlight = Map.of();
         delta = List.of();
         backoff = 1;
-        inStep = false;
+        inSync = false;
         comparePause = 1;
         compareAtTick = 0;
     }

@@ -205,13 +205,13 @@ final class PeerDeltaQueues<K> {
     /// the member that gets an entry first starts at the usual pace.
     List<String> dueForComparison(long tick, boolean isEmpty) {
         if (!relay.isSmall()) {
-            return live.isEmpty() || (tick % timing.compareEvery() != 0 && areInStep())
+            return live.isEmpty() || (tick % timing.compareEvery() != 0 && areInSync())
                     ? List.of()
                     : List.of(rotating(tick));
         }
         var due = new ArrayList<String>();
         live.forEach((peer, queue) -> {
-            boolean unused = !known && queue.isPeerEmpty() && queue.isInStep();
+            boolean unused = !known && queue.isPeerEmpty() && queue.isInSync();
             int rarely = unused || links.self().compareTo(peer) < 0 ? 1 : RARER;
             boolean skipped =
                     unused && isEmpty && tick / timing.compareEvery() % RARER_IF_EMPTY != 0;
@@ -282,17 +282,17 @@ final class PeerDeltaQueues<K> {
     }
 
     /// Whether all peers were seen in sync; in a large cluster, several of them.
-    boolean areInStep() {
+    boolean areInSync() {
         if (live.size() != links.peers().size()) {
             return false;
         }
-        long inStep = live.values().stream().filter(PeerDeltaQueue::isInStep).count();
-        return relay.isSmall() ? inStep == live.size() : inStep >= IN_STEP_IN_LARGE;
+        long inSync = live.values().stream().filter(PeerDeltaQueue::isInSync).count();
+        return relay.isSmall() ? inSync == live.size() : inSync >= IN_STEP_IN_LARGE;
     }
 
     /// Whether nothing is to be sent or awaited until the next regular comparison.
     boolean areIdle() {
-        return busy.isEmpty() && !awaitsUnannounced() && (live.isEmpty() || areInStep());
+        return busy.isEmpty() && !awaitsUnannounced() && (live.isEmpty() || areInSync());
     }
 
     /// Notes a message from a peer. One that is not yet reported as live may have more state.
@@ -325,7 +325,7 @@ final class PeerDeltaQueues<K> {
         for (Map.Entry<String, PeerDeltaQueue<K>> peer : live.entrySet()) {
             synced &= !isAwaited(peer.getKey(), peer.getValue(), now);
         }
-        return !awaitsUnannounced() && (synced || (!relay.isSmall() && areInStep()));
+        return !awaitsUnannounced() && (synced || (!relay.isSmall() && areInSync()));
     }
 
     /// A member that has just started may know nothing, so it waits for as long as the peer
@@ -380,7 +380,7 @@ final class PeerDeltaQueues<K> {
                                 peer,
                                 Duration.ofNanos(queue.behindNanos(loop.monotonicNanos())),
                                 queue.waiting(),
-                                queue.isInStep())));
+                                queue.isInSync())));
         return peers;
     }
 }

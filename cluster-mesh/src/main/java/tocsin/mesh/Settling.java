@@ -15,16 +15,16 @@ public record Settling(Duration missingAfter, Duration limit) {
     ///
     /// @param passed the time since this member joined
     /// @param named the number of configured peers
-    /// @param inSight the number of live peers
-    /// @param inStep whether this member is in sync with all of them
-    public boolean isOver(Duration passed, int named, int inSight, boolean inStep) {
+    /// @param reachable the number of live peers
+    /// @param inSync whether this member is in sync with all of them
+    public boolean isOver(Duration passed, int named, int reachable, boolean inSync) {
         if (passed.compareTo(limit) >= 0) {
             return true;
         }
-        boolean missing = inSight == 0 || inSight < named;
+        boolean missing = reachable == 0 || reachable < named;
         if (missing && passed.compareTo(missingAfter) < 0) {
             return false;
         }
-        return inSight == 0 || inStep;
+        return reachable == 0 || inSync;
     }
 }

@@ -125,12 +125,12 @@ final class PeerDeltaQueueTest {
 
     @Test
     void atTheLimitTheOldestIsDroppedAndAComparisonIsDue() {
-        queue.inStep();
+        queue.inSync();
         for (int i = 0; i < PeerDeltaQueue.LIMIT; i++) {
             assertThat(queue.add("k" + i, 0)).isFalse();
         }
         assertThat(queue.add("one more", 0)).isTrue();
-        assertThat(queue.isInStep()).isFalse();
+        assertThat(queue.isInSync()).isFalse();
         assertThat(queue.waiting()).isEqualTo(PeerDeltaQueue.LIMIT);
     }
 

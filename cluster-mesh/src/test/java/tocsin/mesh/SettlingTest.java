@@ -36,7 +36,7 @@ final class SettlingTest {
         assertThat(isOver(0, 2, 0, false)).isFalse();
     }
 
-    private boolean isOver(long millis, int named, int inSight, boolean inStep) {
-        return settling.isOver(Duration.ofMillis(millis), named, inSight, inStep);
+    private boolean isOver(long millis, int named, int reachable, boolean inSync) {
+        return settling.isOver(Duration.ofMillis(millis), named, reachable, inSync);
     }
 }

@@ -1,6 +1,6 @@
 package tocsin.config;
 
-import tocsin.silence.Schedule;
+import tocsin.silence.SilenceWindows;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Problems;
@@ -23,7 +23,7 @@ public final class ScheduleSyntax {
     /// Parses one time interval or a list of them, in YAML or JSON.
     ///
     /// @throws IllegalArgumentException with a line for each error
-    public static Schedule parse(String text) {
+    public static SilenceWindows parse(String text) {
         var problems = new Problems();
         List<YamlNode> items =
                 YamlReader.read("time intervals", text, problems)
@@ -33,7 +33,7 @@ public final class ScheduleSyntax {
                                         ? list.items()
                                         : List.of(node))
                         .orElse(List.of());
-        Schedule schedule = TimeIntervalReader.schedule(items, problems);
+        SilenceWindows schedule = TimeIntervalReader.schedule(items, problems);
         if (!problems.isEmpty()) {
             throw new IllegalArgumentException(problems.report().strip());
         }
@@ -41,12 +41,12 @@ public final class ScheduleSyntax {
     }
 
     /// The schedule as lists, maps and strings, for a JSON writer.
-    public static List<Map<String, Object>> tree(Schedule schedule) {
+    public static List<Map<String, Object>> tree(SilenceWindows schedule) {
         return schedule.intervals().stream().map(ScheduleSyntax::fields).toList();
     }
 
     /// The schedule as YAML.
-    public static String print(Schedule schedule) {
+    public static String print(SilenceWindows schedule) {
         return tree(schedule).stream()
                 .map(interval -> "- " + entries(interval, "\n  "))
                 .collect(Collectors.joining("\n"));

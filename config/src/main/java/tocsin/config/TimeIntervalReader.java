@@ -1,6 +1,6 @@
 package tocsin.config;
 
-import tocsin.silence.Schedule;
+import tocsin.silence.SilenceWindows;
 import tocsin.template.TimeZones;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
@@ -128,8 +128,8 @@ public final class TimeIntervalReader {
     }
 
     /// Reads the intervals of a recurring silence.
-    public static Schedule schedule(List<YamlNode> items, Problems problems) {
-        return new Schedule(
+    public static SilenceWindows schedule(List<YamlNode> items, Problems problems) {
+        return new SilenceWindows(
                 items.stream().map(item -> interval(Fields.of(item, problems))).toList());
     }
 }

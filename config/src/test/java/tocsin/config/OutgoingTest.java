@@ -10,7 +10,7 @@ import tocsin.http.Cidr;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.yaml.Problems;
 
 import java.net.InetAddress;
@@ -51,13 +51,16 @@ final class OutgoingTest {
         assertThat(problems.report()).isEmpty();
         assertThat(terms.of("chat"))
                 .isEqualTo(
-                        new Terms(
-                                Optional.of(new Terms.Rate(0.5, 3)),
+                        new DeliveryPolicy(
+                                Optional.of(new DeliveryPolicy.Rate(0.5, 3)),
                                 2,
                                 Duration.ofHours(4),
-                                new Terms.Digest(100, Duration.ofSeconds(30)),
-                                Optional.of(new Terms.Fallback("sms", Duration.ofMinutes(5))),
-                                List.of(new Terms.Escalation("sms", Duration.ofMinutes(15))),
+                                new DeliveryPolicy.Digest(100, Duration.ofSeconds(30)),
+                                Optional.of(
+                                        new DeliveryPolicy.Fallback("sms", Duration.ofMinutes(5))),
+                                List.of(
+                                        new DeliveryPolicy.Escalation(
+                                                "sms", Duration.ofMinutes(15))),
                                 Duration.ofMinutes(3)));
         assertThat(terms.of("other").atOnce()).isEqualTo(128);
         assertThat(terms.of("other").deadline()).isEqualTo(Duration.ofHours(4));

@@ -29,7 +29,7 @@ class RuleSettingsReaderTest {
                         "catch_up_iterations: 7, late_data_tolerance: 0s, max_settle: 3s",
                         "partial_response: accept");
         assertThat(problems.report()).isEmpty();
-        assertThat(read.evaluation().operation().mostCaughtUp()).isEqualTo(7);
+        assertThat(read.evaluation().operation().maxCatchUp()).isEqualTo(7);
         assertThat(read.evaluation().operation().lateDataTolerance()).contains(Duration.ZERO);
         assertThat(read.evaluation().operation().maxSettle()).hasSeconds(3);
         assertThat(

@@ -225,7 +225,7 @@ public final class Alertmanagers {
     ///
     /// @param external labels added to alerts that lack them
     public void sendMissed(List<Alert> incidents, Labels external) {
-        loop.surely(() -> enqueue(missed.add(labelled(incidents, external))));
+        loop.executeUnbounded(() -> enqueue(missed.add(labelled(incidents, external))));
     }
 
     /// Empty if there is nowhere to send to.

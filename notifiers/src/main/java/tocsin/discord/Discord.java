@@ -1,16 +1,16 @@
 package tocsin.discord;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
@@ -19,8 +19,8 @@ import tocsin.layout.Message;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
 import tocsin.layout.Room;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.URI;
@@ -96,7 +96,7 @@ record Discord(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer plain)
+    public SendResult send(SendRequest request, Renderer plain)
             throws IOException, InterruptedException {
         Renderer render = escaping(plain);
         Embed drawn = embed(request, render);
@@ -114,8 +114,8 @@ record Discord(
                         .bytes();
         // Without this parameter, Discord reports success before it has saved the message.
         URI webhook = Urls.withDefault(Urls.of(url), "wait", "true");
-        Answer response = sender.send(Request.json(webhook, body, Duration.ZERO));
-        return Answers.judge(
+        HttpResponse response = sender.send(Request.json(webhook, body, Duration.ZERO));
+        return SendResults.judge(
                 isInMilliseconds(webhook, response)
                         ? response.withRetryAfter(response.retryAfter().dividedBy(1000))
                         : response);
@@ -123,7 +123,7 @@ record Discord(
 
     /// Before version 8, which an address without a version gets, Discord's own `Retry-After` is in
     /// milliseconds. The block of an IP address has no `retry_after`, and is always in seconds.
-    private static boolean isInMilliseconds(URI webhook, Answer response) {
+    private static boolean isInMilliseconds(URI webhook, HttpResponse response) {
         return response.retryAfter().isPositive()
                 && !FROM_VERSION_8.matcher(String.valueOf(webhook.getRawPath())).find()
                 && Json.object(response.body()).containsKey("retry_after");

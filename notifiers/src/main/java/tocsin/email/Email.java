@@ -5,7 +5,7 @@ import jakarta.mail.MessagingException;
 import tocsin.email.AddressList.Mailbox;
 import tocsin.email.SmtpConnection.Reply;
 import tocsin.http.Network;
-import tocsin.http.SayableException;
+import tocsin.http.RedactedException;
 import tocsin.http.UnsendableException;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.MessageField;
@@ -15,13 +15,13 @@ import tocsin.layout.Layout;
 import tocsin.layout.Message;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -56,12 +56,12 @@ final class Email implements MessageProvider {
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         return send(request, render, true);
     }
 
-    private Delivery send(SendRequest request, Renderer render, boolean mayRenewToken)
+    private SendResult send(SendRequest request, Renderer render, boolean mayRenewToken)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         Mailbox from = sender(render);
@@ -73,7 +73,8 @@ final class Email implements MessageProvider {
                         .filter(each -> seen.add(each.address()))
                         .toList();
         if (pending.isEmpty()) {
-            return new Refused(Reason.OTHER, "the deferred addresses are no longer recipients");
+            return new Refused(
+                    FailureReason.OTHER, "the deferred addresses are no longer recipients");
         }
         Content content = content(request, render);
         SmtpConnection connection = connection(from, pending);
@@ -81,7 +82,7 @@ final class Email implements MessageProvider {
             connection.open(settings.login(), network.destinations());
             if (from.needsUtf8() && !connection.usesUtf8()) {
                 return new Refused(
-                        Reason.CLIENT_ERROR,
+                        FailureReason.CLIENT_ERROR,
                         "the 'from' address needs SMTPUTF8, which the server does not support");
             }
             Map<String, String> headers =
@@ -99,7 +100,7 @@ final class Email implements MessageProvider {
                             () -> withLinks(MailBody.summary(render), notification));
             return result(replies, connection.getLastServerResponse().strip(), render);
         } catch (SmtpLogin.UnusableException e) {
-            return new Refused(Reason.AUTH_ERROR, String.valueOf(e.getMessage()));
+            return new Refused(FailureReason.AUTH_ERROR, String.valueOf(e.getMessage()));
         } catch (MessagingException e) {
             if (!(mayRenewToken && e instanceof SmtpLogin.RejectedTokenException)) {
                 return SmtpFailure.delivery(e, settings.server(), connection.isInDoubt());
@@ -159,11 +160,11 @@ final class Email implements MessageProvider {
         return settings.links().map(links -> links.addTo(body, notification)).orElse(body);
     }
 
-    private SmtpConnection connection(Mailbox from, List<Mailbox> to) throws SayableException {
+    private SmtpConnection connection(Mailbox from, List<Mailbox> to) throws RedactedException {
         try {
             return new SmtpConnection(settings.server(), from, to, new PlainSockets());
         } catch (IOException | GeneralSecurityException e) {
-            throw new SayableException("tls_config: " + e.getMessage(), e);
+            throw new RedactedException("tls_config: " + e.getMessage(), e);
         }
     }
 
@@ -196,7 +197,7 @@ final class Email implements MessageProvider {
         return list;
     }
 
-    private Delivery result(List<Reply> replies, String lastReply, Renderer render) {
+    private SendResult result(List<Reply> replies, String lastReply, Renderer render) {
         String rejected =
                 replies.stream()
                         .filter(reply -> !reply.accepted())
@@ -211,7 +212,7 @@ final class Email implements MessageProvider {
         if (replies.stream().noneMatch(Reply::accepted)) {
             return deferred.isEmpty()
                     ? new Refused(SmtpFailure.reason(replies.getFirst().code()), error)
-                    : new TryLater(Duration.ZERO, Reason.SERVER_ERROR, error);
+                    : new Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, error);
         }
 
         return new Delivered(

@@ -8,10 +8,10 @@ import org.eclipse.angus.mail.smtp.SMTPSenderFailedException;
 import tocsin.email.EmailSettings.Server;
 import tocsin.http.UnsendableException;
 import tocsin.net.UnreadableCertificate;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -32,17 +32,17 @@ final class SmtpFailure {
 
     private SmtpFailure() {}
 
-    static Delivery delivery(MessagingException failure, Server server, boolean inDoubt) {
+    static SendResult delivery(MessagingException failure, Server server, boolean inDoubt) {
         List<Exception> chain = chain(failure);
         String cause = cause(chain, server);
         int code = chain.stream().mapToInt(SmtpFailure::code).filter(c -> c >= 400).max().orElse(0);
         boolean network = chain.stream().anyMatch(IOException.class::isInstance);
         if (chain.stream().anyMatch(UnsendableException.class::isInstance)) {
-            return new Refused(Reason.OTHER, cause);
+            return new Refused(FailureReason.OTHER, cause);
         }
         if (PASSWORDS_OFF.matcher(cause).find()) {
             return new Refused(
-                    Reason.AUTH_ERROR,
+                    FailureReason.AUTH_ERROR,
                     "Microsoft 365 has turned off passwords for SMTP, so use smtp_auth_oauth2: "
                             + cause);
         }
@@ -50,16 +50,20 @@ final class SmtpFailure {
             return new Refused(reason(code), cause);
         }
         if (chain.stream().anyMatch(SocketTimeoutException.class::isInstance)) {
-            return new TryLater(Duration.ZERO, Reason.CONTEXT_DEADLINE_EXCEEDED, cause, inDoubt);
+            return new Retryable(
+                    Duration.ZERO, FailureReason.CONTEXT_DEADLINE_EXCEEDED, cause, inDoubt);
         }
-        return new TryLater(
-                Duration.ZERO, code == 0 ? Reason.OTHER : Reason.SERVER_ERROR, cause, inDoubt);
+        return new Retryable(
+                Duration.ZERO,
+                code == 0 ? FailureReason.OTHER : FailureReason.SERVER_ERROR,
+                cause,
+                inDoubt);
     }
 
-    static Reason reason(int code) {
+    static FailureReason reason(int code) {
         return switch (code) {
-            case 530, 534, 535, 538 -> Reason.AUTH_ERROR;
-            default -> Reason.CLIENT_ERROR;
+            case 530, 534, 535, 538 -> FailureReason.AUTH_ERROR;
+            default -> FailureReason.CLIENT_ERROR;
         };
     }
 

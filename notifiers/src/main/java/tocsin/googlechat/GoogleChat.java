@@ -1,10 +1,9 @@
 package tocsin.googlechat;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
@@ -12,6 +11,7 @@ import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.Urls;
 import tocsin.layout.Layout;
@@ -20,9 +20,9 @@ import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
 import tocsin.layout.Room;
 import tocsin.layout.TextFormat;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.URI;
@@ -70,7 +70,7 @@ record GoogleChat(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         Notification notification = request.notification();
         Content content = content(request, render);
@@ -83,7 +83,7 @@ record GoogleChat(
         List<Object> widgets = CardFormat.widgets(content.ownHtml(), content.message());
         var card = Map.of("card", Map.of("sections", List.of(Map.of("widgets", widgets))));
         String heading = title(content.message(), render, GoogleChat::disarm);
-        Answer response =
+        HttpResponse response =
                 post(
                         new JsonObject()
                                 .with("text", heading)
@@ -101,8 +101,8 @@ record GoogleChat(
                 render.report(Cause.INVALID_CONTENT, "message sent without its card: " + error);
             }
         }
-        Delivery result = Answers.judge(response);
-        return result instanceof Delivery.Delivered delivered
+        SendResult result = SendResults.judge(response);
+        return result instanceof SendResult.Delivered delivered
                 ? delivered.withReceiverData(Map.of(THREAD, thread))
                 : result;
     }
@@ -124,7 +124,8 @@ record GoogleChat(
     }
 
     /// Without the option, Google Chat ignores the thread's key.
-    private Answer post(JsonObject body, String thread) throws IOException, InterruptedException {
+    private HttpResponse post(JsonObject body, String thread)
+            throws IOException, InterruptedException {
         URI webhook =
                 Urls.withDefault(
                         Urls.of(url), "messageReplyOption", "REPLY_MESSAGE_FALLBACK_TO_NEW_THREAD");

@@ -1,23 +1,23 @@
 package tocsin.incidentio;
 
 import tocsin.alert.Alert;
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
 import tocsin.labels.Labels;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -60,7 +60,7 @@ record IncidentIo(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         Notification notification = request.notification();
         var whole = new WebhookBody(notification, maxAlerts, externalUrl);
@@ -72,8 +72,8 @@ record IncidentIo(
             values.replaceAll((_, value) -> Cut.toBytes(value, MAX_ANNOTATION_BYTES));
             body = shortened(notification, values);
         }
-        Answer response = sender.send(Request.json(Urls.of(url), body, timeout));
-        Delivery result = Answers.judge(response, details(response), "");
+        HttpResponse response = sender.send(Request.json(Urls.of(url), body, timeout));
+        SendResult result = SendResults.judge(response, details(response), "");
         return tooLarge ? result : whole.noted(result);
     }
 
@@ -130,7 +130,7 @@ record IncidentIo(
                 alert.offsets());
     }
 
-    private static String details(Answer response) {
+    private static String details(HttpResponse response) {
         Map<String, Object> reply = Json.object(response.body());
         if (reply.isEmpty()) {
             return response.body();

@@ -28,7 +28,7 @@ public record Defaults(
         Path folder,
         String externalUrl,
         Network network,
-        Wording wording,
+        NotificationTemplates wording,
         Optional<OAuth2Tokens> smtpTokens) {
     /// Copies the texts.
     public Defaults {

@@ -1,7 +1,7 @@
 package tocsin.integration;
 
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -13,7 +13,7 @@ public interface Provider {
     ///
     /// @throws WordingException if the template of a destination or credential fails
     /// @throws IOException if the provider cannot be reached or a secret file cannot be read
-    Delivery send(SendRequest request, Renderer render)
+    SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException;
 
     /// Whether the provider queues events without reporting their result, so that a group's firing

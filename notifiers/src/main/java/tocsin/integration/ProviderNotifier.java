@@ -3,14 +3,14 @@ package tocsin.integration;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.integration.Degradation.Cause;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 import tocsin.receipt.FollowUp;
 
 import java.io.IOException;
@@ -91,7 +91,7 @@ public final class ProviderNotifier implements Notifier {
     }
 
     @Override
-    public Delivery send(SendRequest request) throws InterruptedException {
+    public SendResult send(SendRequest request) throws InterruptedException {
         Notification notification = request.notification();
         Map<Cause, Set<String>> details = new TreeMap<>();
         var render =
@@ -105,10 +105,10 @@ public final class ProviderNotifier implements Notifier {
         if (wait.isPositive()) {
             defaults.network().pause(wait);
         }
-        Delivery result = attempt(request, render);
+        SendResult result = attempt(request, render);
         boolean mayHaveArrived =
                 result instanceof Delivered
-                        || (result instanceof TryLater later && later.perhapsTaken());
+                        || (result instanceof Retryable later && later.inDoubt());
         if (mayHaveArrived && provider.mayReorderEvents()) {
             spacing.accepted(notification);
         }
@@ -119,18 +119,18 @@ public final class ProviderNotifier implements Notifier {
                             .withReply(redaction.of(delivered.reply()))
                             .withTemplateError(
                                     describe(details.getOrDefault(Cause.TEMPLATE_ERROR, Set.of())));
-            case TryLater later -> later.saying(safe(later.cause()));
-            case Refused(Reason reason, String cause) -> new Refused(reason, safe(cause));
+            case Retryable later -> later.saying(safe(later.cause()));
+            case Refused(FailureReason reason, String cause) -> new Refused(reason, safe(cause));
         };
     }
 
-    private Delivery attempt(SendRequest request, Renderer render) throws InterruptedException {
+    private SendResult attempt(SendRequest request, Renderer render) throws InterruptedException {
         try {
             return provider.send(request, render);
         } catch (WordingException e) {
-            return new Refused(Reason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
+            return new Refused(FailureReason.TEMPLATE_ERROR, String.valueOf(e.getMessage()));
         } catch (IOException e) {
-            return Answers.trouble(e);
+            return SendResults.trouble(e);
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.function.BiConsumer;
 
 /// Renders the fields of one delivery attempt. Content that fails, is missing or is too long is
 /// replaced and reported, so that the message is still sent. Only [#exact] throws. Not thread-safe.
-public final class Renderer implements Words {
+public final class Renderer implements BoundTemplates {
     private static final TextLimit SUMMARY = new TextLimit(4_000, Unit.JSON_BYTES);
 
     private final Notification notification;
@@ -21,11 +21,11 @@ public final class Renderer implements Words {
     private final AlertSummary summary;
     private final Markup markup;
     private final List<String> escapedTemplates;
-    private @Nullable Words words;
+    private @Nullable BoundTemplates words;
 
-    /// [Words#text] or [Words#html].
+    /// [BoundTemplates#text] or [BoundTemplates#html].
     private interface Mode {
-        String render(Words words, String template) throws WordingException;
+        String render(BoundTemplates words, String template) throws WordingException;
     }
 
     Renderer(Notification notification, Defaults defaults, BiConsumer<Cause, String> listener) {
@@ -47,7 +47,7 @@ public final class Renderer implements Words {
     }
 
     /// Builds the template data on first use, because most webhooks have no templates.
-    private Words words() {
+    private BoundTemplates words() {
         if (words == null) {
             words = defaults.wording().about(notification);
         }
@@ -121,40 +121,40 @@ public final class Renderer implements Words {
     /// Renders a field without a default. It is empty if its template fails.
     @Override
     public String text(String template) {
-        return attempt(Words::text, words(), template, "").orElse("");
+        return attempt(BoundTemplates::text, words(), template, "").orElse("");
     }
 
     /// Renders a field, or its default if the template fails.
     public String text(MessageField field) {
-        return render(Words::text, field);
+        return render(BoundTemplates::text, field);
     }
 
     @Override
     public String html(String template) {
-        return attempt(Words::html, words(), template, "").orElse("");
+        return attempt(BoundTemplates::html, words(), template, "").orElse("");
     }
 
     /// Renders a field as HTML, or its default if the template fails.
     public String html(MessageField field) {
-        return render(Words::html, field);
+        return render(BoundTemplates::html, field);
     }
 
     /// Renders a field that has no default, or the [#summary] if the template fails.
     public String textOrSummary(String template) {
-        return attempt(Words::text, words(), template, "").orElseGet(this::summary);
+        return attempt(BoundTemplates::text, words(), template, "").orElseGet(this::summary);
     }
 
     /// Renders a field that must not be blank.
     public String required(MessageField field) {
         String text = text(field);
-        return text.isBlank() ? replaceEmpty(Words::text, field, markup) : text;
+        return text.isBlank() ? replaceEmpty(BoundTemplates::text, field, markup) : text;
     }
 
     /// Renders an HTML field that must have visible text.
     public String requiredHtml(MessageField field) {
         String html = html(field);
         return HtmlMarkup.toText(html).isBlank()
-                ? replaceEmpty(Words::html, field, HtmlMarkup.INSTANCE)
+                ? replaceEmpty(BoundTemplates::html, field, HtmlMarkup.INSTANCE)
                 : html;
     }
 
@@ -165,7 +165,7 @@ public final class Renderer implements Words {
 
     /// The default of a field.
     public String fallback(MessageField field) {
-        return fallback(Words::text, field);
+        return fallback(BoundTemplates::text, field);
     }
 
     private String fallback(Mode mode, MessageField field) {
@@ -183,7 +183,8 @@ public final class Renderer implements Words {
         return text.isBlank() ? summary.within(SUMMARY, markup) : text;
     }
 
-    private Optional<String> attempt(Mode mode, Words templates, String template, String prefix) {
+    private Optional<String> attempt(
+            Mode mode, BoundTemplates templates, String template, String prefix) {
         try {
             return Optional.of(escapeBuiltIn(mode, mode.render(templates, template)));
         } catch (WordingException e) {

@@ -54,8 +54,8 @@ public final class Structured {
     }
 
     /// Renders a map; empty if the tree is not a map.
-    public Map<String, Object> renderMap(Words words) throws WordingException {
-        return Json.object(expand(tree, words::text));
+    public Map<String, Object> renderMap(BoundTemplates templates) throws WordingException {
+        return Json.object(expand(tree, templates::text));
     }
 
     /// Renders a whole payload. A string whose template fails becomes the alert summary, because an

@@ -17,14 +17,15 @@ import java.util.List;
 import java.util.Optional;
 
 /// Binds a set of templates to notifications.
-public record TemplateWording(Templates templates, String externalUrl) implements Wording {
+public record TemplateWording(Templates templates, String externalUrl)
+        implements NotificationTemplates {
     @Override
-    public Words about(Notification notification) {
+    public BoundTemplates about(Notification notification) {
         return about(notification, 0);
     }
 
     @Override
-    public Words about(Notification notification, int truncatedAlerts) {
+    public BoundTemplates about(Notification notification, int truncatedAlerts) {
         Facts facts = facts(notification, notification.routeLabels(), externalUrl);
         return new Expanded(
                 templates, TemplateData.of(facts, notification.groupKey(), truncatedAlerts));
@@ -77,9 +78,9 @@ public record TemplateWording(Templates templates, String externalUrl) implement
         }
     }
 
-    private record Expanded(Templates templates, TemplateData data) implements Words {
+    private record Expanded(Templates templates, TemplateData data) implements BoundTemplates {
         @Override
-        public Words builtIn() {
+        public BoundTemplates builtIn() {
             return new Expanded(BuiltIn.TEMPLATES, data);
         }
 

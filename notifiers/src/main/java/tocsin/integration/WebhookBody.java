@@ -7,8 +7,8 @@ import tocsin.alert.Alert;
 import tocsin.history.detail.KeptAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendResult;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -38,8 +38,8 @@ public final class WebhookBody {
     }
 
     /// Adds to a result which alerts the delivered payload had, if it left some out.
-    public Delivery noted(Delivery result) {
-        if (truncated > 0 && result instanceof Delivery.Delivered delivered) {
+    public SendResult noted(SendResult result) {
+        if (truncated > 0 && result instanceof SendResult.Delivered delivered) {
             List<Fingerprint> kept = alerts.stream().map(Alert::fingerprint).toList();
             return delivered.withKept(KeptAlerts.of(kept, kept.size() + truncated));
         }

@@ -1,13 +1,13 @@
 package tocsin.jira;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.jira.JiraApi.AttemptFailedException;
 import tocsin.jira.JiraSettings.Transitions;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -50,7 +50,7 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
 
     /// Empty if the issue was deleted.
     private Optional<Issue> read(Issue issue) throws IOException, InterruptedException {
-        Answer response = api.exchange("GET", issue.path() + "?fields=status", new byte[0]);
+        HttpResponse response = api.exchange("GET", issue.path() + "?fields=status", new byte[0]);
         if (response.status() == 404) {
             return Optional.empty();
         }
@@ -65,7 +65,7 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
                         .with("fields", List.of("status"))
                         .with("jql", query(project))
                         .with("maxResults", 2);
-        Answer response;
+        HttpResponse response;
         if (settings.isCloud()) {
             remembered
                     .map(Issue::id)
@@ -78,7 +78,10 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
         if (!(Json.object(response.text()).get("issues") instanceof List<?> issues)) {
             // Creating an issue without a search result could duplicate one.
             throw new AttemptFailedException(
-                    new TryLater(Duration.ZERO, Reason.OTHER, "invalid search response from Jira"));
+                    new Retryable(
+                            Duration.ZERO,
+                            FailureReason.OTHER,
+                            "invalid search response from Jira"));
         }
         if (issues.isEmpty()) {
             JiraApi.requireLogin(response);

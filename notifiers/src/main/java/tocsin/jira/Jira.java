@@ -1,6 +1,6 @@
 package tocsin.jira;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
@@ -12,12 +12,12 @@ import tocsin.jira.JiraApi.AttemptFailedException;
 import tocsin.jira.JiraSettings.Transitions;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         try {
             return synchronize(request.notification(), render);
@@ -50,7 +50,7 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
         }
     }
 
-    private Delivery synchronize(Notification notification, Renderer render)
+    private SendResult synchronize(Notification notification, Renderer render)
             throws WordingException, IOException, InterruptedException {
         var fields = new IssueFields(settings, render);
         String label = "ALERT{" + GroupHash.of(notification) + "}";
@@ -97,9 +97,10 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
     }
 
     /// Writes an issue. If Jira rejects optional fields, repeats the request once without them.
-    private Answer write(String method, String path, JsonObject fields, Renderer render)
+    private HttpResponse write(String method, String path, JsonObject fields, Renderer render)
             throws IOException, InterruptedException {
-        Answer response = api().exchange(method, path, Json.encode(Map.of("fields", fields.map())));
+        HttpResponse response =
+                api().exchange(method, path, Json.encode(Map.of("fields", fields.map())));
         Map<String, Object> errors = Json.object(Json.object(response.body()).get("errors"));
         if (response.status() == 400
                 && Collections.disjoint(errors.keySet(), ESSENTIAL)
@@ -113,7 +114,7 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
     private void transition(Issue issue, String transition)
             throws IOException, InterruptedException {
         String path = issue.path() + "/transitions";
-        Answer response = api().call("GET", path, new byte[0]);
+        HttpResponse response = api().call("GET", path, new byte[0]);
         Object all = Json.object(response.text()).get("transitions");
         for (Object each : all instanceof List<?> list ? list : List.of()) {
             Map<String, Object> found = Json.object(each);
@@ -128,7 +129,7 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
         }
         throw new AttemptFailedException(
                 new Refused(
-                        Reason.CLIENT_ERROR,
+                        FailureReason.CLIENT_ERROR,
                         "can't find transition " + transition + " for issue " + issue.key()));
     }
 }

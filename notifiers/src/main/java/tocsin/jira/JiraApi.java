@@ -1,12 +1,12 @@
 package tocsin.jira;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
-import tocsin.integration.Answers;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
+import tocsin.integration.SendResults;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.URI;
@@ -22,13 +22,13 @@ record JiraApi(HttpSender sender, String base) {
     static final class AttemptFailedException extends IOException {
         private static final long serialVersionUID = 1L;
 
-        private final transient Delivery delivery;
+        private final transient SendResult delivery;
 
-        AttemptFailedException(Delivery delivery) {
+        AttemptFailedException(SendResult delivery) {
             this.delivery = delivery;
         }
 
-        Delivery delivery() {
+        SendResult delivery() {
             return delivery;
         }
     }
@@ -37,13 +37,14 @@ record JiraApi(HttpSender sender, String base) {
         return new JiraApi(sender, base.replace("/rest/api/2", "/rest/api/3"));
     }
 
-    Answer call(String method, String path, byte[] body) throws IOException, InterruptedException {
+    HttpResponse call(String method, String path, byte[] body)
+            throws IOException, InterruptedException {
         return requireSuccess(exchange(method, path, body));
     }
 
-    Answer exchange(String method, String path, byte[] body)
+    HttpResponse exchange(String method, String path, byte[] body)
             throws IOException, InterruptedException {
-        Answer response =
+        HttpResponse response =
                 sender.send(
                         new Request(method, URI.create(base + path), body, HEADERS, Duration.ZERO));
         if (!response.isSuccess()) {
@@ -52,22 +53,22 @@ record JiraApi(HttpSender sender, String base) {
         return response;
     }
 
-    static Answer requireSuccess(Answer response) throws AttemptFailedException {
+    static HttpResponse requireSuccess(HttpResponse response) throws AttemptFailedException {
         if (!response.isSuccess()) {
-            throw new AttemptFailedException(Answers.judge(response));
+            throw new AttemptFailedException(SendResults.judge(response));
         }
         return response;
     }
 
     /// Jira serves a request with wrong credentials as an anonymous one, which sees no issues. Only
     /// a header says so.
-    static void requireLogin(Answer response) throws AttemptFailedException {
+    static void requireLogin(HttpResponse response) throws AttemptFailedException {
         String reason = response.headers().getOrDefault("x-seraph-loginreason", "");
         if (reason.contains("AUTHENTICATED_FAILED") || reason.contains("AUTHENTICATION_DENIED")) {
             throw new AttemptFailedException(
-                    new TryLater(
+                    new Retryable(
                             Duration.ZERO,
-                            Reason.AUTH_ERROR,
+                            FailureReason.AUTH_ERROR,
                             "Jira did not accept the credentials (status "
                                     + response.status()
                                     + "); check whether the API token has expired"));

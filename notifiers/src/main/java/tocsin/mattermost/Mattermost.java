@@ -5,19 +5,19 @@ import org.jspecify.annotations.Nullable;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -89,7 +89,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Previewab
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer plain)
+    public SendResult send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "mattermost.default.text", "__subject");
         String channel = render.exact(post.channel()).strip();
@@ -117,7 +117,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Previewab
             object.with("priority", priority(post.priority().get(), render));
         }
         var response = sender.send(Request.json(Urls.of(url), object.bytes(), Duration.ZERO));
-        return Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
+        return SendResults.judge(response, response.body(), "channel \"" + channel + "\": ");
     }
 
     private static Map<String, @Nullable Object> attachment(

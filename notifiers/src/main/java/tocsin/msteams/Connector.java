@@ -5,9 +5,9 @@ import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.util.List;
@@ -30,7 +30,7 @@ record Connector(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         Notification notification = request.notification();
         List<CardButtons.Button> links = buttons.of(notification);

@@ -1,15 +1,15 @@
 package tocsin.msteams;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -40,20 +40,20 @@ record TeamsWebhook(HttpSender sender, Secret url) {
 
     /// Teams measures a card after converting it, so it can still be too large. It is then sent
     /// once more with less content.
-    Delivery post(Card card) throws IOException, InterruptedException {
+    SendResult post(Card card) throws IOException, InterruptedException {
         byte[] whole = card.within(TEXT);
-        Answer response = send(whole);
+        HttpResponse response = send(whole);
         if (response.status() == TOO_LARGE) {
             byte[] shorter = card.within(SHORT_TEXT);
             if (shorter.length < whole.length) {
                 response = send(shorter);
             }
         }
-        return Answers.judge(response);
+        return SendResults.judge(response);
     }
 
     /// Posts the card that `card` builds around a text.
-    Delivery post(
+    SendResult post(
             String text,
             List<CardButtons.Button> buttons,
             Function<String, byte[]> card,
@@ -64,9 +64,9 @@ record TeamsWebhook(HttpSender sender, Secret url) {
                 room -> card.apply(render.fit(text, room.equals(TEXT) ? room.minus(urls) : room)));
     }
 
-    private Answer send(byte[] card) throws IOException, InterruptedException {
-        Answer response = sender.send(Request.json(Urls.of(url), card, Duration.ZERO));
-        return new Answer(
+    private HttpResponse send(byte[] card) throws IOException, InterruptedException {
+        HttpResponse response = sender.send(Request.json(Urls.of(url), card, Duration.ZERO));
+        return new HttpResponse(
                 status(response),
                 response.contentType(),
                 response.whole(),
@@ -75,7 +75,7 @@ record TeamsWebhook(HttpSender sender, Secret url) {
     }
 
     /// Connectors report failures, including throttling, in the body of a 200 response.
-    private static int status(Answer response) {
+    private static int status(HttpResponse response) {
         Matcher embedded = EMBEDDED_STATUS.matcher(response.body());
         if (!response.isSuccess()) {
             return response.status();

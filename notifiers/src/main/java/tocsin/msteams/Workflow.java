@@ -11,9 +11,9 @@ import tocsin.layout.Message;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
 import tocsin.layout.Room;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ record Workflow(
     private record Content(String title, boolean isOwnTitle, String ownText, Message message) {}
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         Notification notification = request.notification();
         if (layout.isPresent()) {

@@ -1,6 +1,6 @@
 package tocsin.opsgenie;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Network;
@@ -33,7 +33,8 @@ record AlertApi(HttpSender sender, Network network, URI api, String key) {
         record Unknown() implements Result {}
     }
 
-    Answer send(String method, String path, byte[] body) throws IOException, InterruptedException {
+    HttpResponse send(String method, String path, byte[] body)
+            throws IOException, InterruptedException {
         var headers =
                 Map.of("Content-Type", "application/json", "Authorization", "GenieKey " + key);
         return sender.send(
@@ -41,7 +42,7 @@ record AlertApi(HttpSender sender, Network network, URI api, String key) {
     }
 
     /// Waits until the request that got this response has been processed.
-    Result await(Answer accepted) throws InterruptedException {
+    Result await(HttpResponse accepted) throws InterruptedException {
         String id = Json.text(Json.object(accepted.body()), "requestId");
         if (id.isEmpty()) {
             return new Result.Unknown();
@@ -63,7 +64,7 @@ record AlertApi(HttpSender sender, Network network, URI api, String key) {
     }
 
     /// Empty while the request is queued, which Opsgenie reports as 404.
-    private static Optional<Result> result(Answer response) {
+    private static Optional<Result> result(HttpResponse response) {
         Map<String, Object> data = Json.object(Json.object(response.body()).get("data"));
         if (response.isSuccess()
                 && data.getOrDefault("isSuccess", data.get("success")) instanceof Boolean success) {

@@ -3,11 +3,10 @@ package tocsin.opsgenie;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.alert.Alert;
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.CommonLabels;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
@@ -15,6 +14,7 @@ import tocsin.integration.GroupHash;
 import tocsin.integration.JsonObject;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.WordingException;
@@ -22,13 +22,13 @@ import tocsin.labels.Labels;
 import tocsin.layout.Layout;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 import tocsin.opsgenie.AlertApi.Result;
 
 import java.io.IOException;
@@ -99,7 +99,7 @@ record Opsgenie(
     record Responder(String id, String name, String username, String type) {}
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         var client = new AlertApi(sender, network, api, render.exact(key.reveal()).strip());
@@ -119,22 +119,23 @@ record Opsgenie(
                 Layout.incidentTitle(layout, request, texts.message(), render), MESSAGE_RUNES);
     }
 
-    private Delivery open(SendRequest request, Renderer render, AlertApi client)
+    private SendResult open(SendRequest request, Renderer render, AlertApi client)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         String message = title(request, render);
         String description = render.fit(render.text(texts.description()), DESCRIPTION);
-        Answer response =
+        HttpResponse response =
                 client.send(
                         "POST",
                         "v2/alerts",
                         creation(notification, render, message, description).bytes());
         if (!response.isSuccess()) {
-            return Answers.judge(response);
+            return SendResults.judge(response);
         }
         Result result = client.await(response);
         if (result instanceof Result.Failed(String status)) {
-            return new Refused(Reason.CLIENT_ERROR, "Opsgenie did not create the alert: " + status);
+            return new Refused(
+                    FailureReason.CLIENT_ERROR, "Opsgenie did not create the alert: " + status);
         }
         if (updates) {
             for (var field :
@@ -145,14 +146,14 @@ record Opsgenie(
                                 path(notification, field.getKey()),
                                 new JsonObject().some(field.getKey(), field.getValue()).bytes());
                 // The alert exists by now, and must be closed whatever becomes of its text.
-                switch (Answers.judge(response)) {
+                switch (SendResults.judge(response)) {
                     case Delivered _ -> {}
                     case Refused(_, String cause) ->
                             render.report(
                                     Cause.INVALID_CONTENT,
                                     "the " + field.getKey() + " was not updated: " + cause);
-                    case TryLater(var pause, var reason, String cause, _) -> {
-                        return new TryLater(pause, reason, cause, true);
+                    case Retryable(var pause, var reason, String cause, _) -> {
+                        return new Retryable(pause, reason, cause, true);
                     }
                 }
             }
@@ -164,31 +165,33 @@ record Opsgenie(
                 "status " + response.status());
     }
 
-    private Delivery close(Notification notification, Renderer render, AlertApi client)
+    private SendResult close(Notification notification, Renderer render, AlertApi client)
             throws IOException, InterruptedException {
         String source = Cut.toRunes(render.text(texts.source()), SOURCE_RUNES);
-        Answer response =
+        HttpResponse response =
                 client.send(
                         "POST",
                         path(notification, "close"),
                         new JsonObject().with("source", source).bytes());
         if (!response.isSuccess()) {
-            return Answers.judge(response);
+            return SendResults.judge(response);
         }
         Result result = client.await(response);
         if (result instanceof Result.Failed(String status)
                 && !NOTHING_TO_CLOSE.matcher(status).find()) {
-            return new TryLater(
-                    Duration.ZERO, Reason.OTHER, "Opsgenie did not close the alert: " + status);
+            return new Retryable(
+                    Duration.ZERO,
+                    FailureReason.OTHER,
+                    "Opsgenie did not close the alert: " + status);
         }
         if (!(result instanceof Result.Succeeded) && mayStillBeCreated(notification)) {
-            return new TryLater(
+            return new Retryable(
                     Duration.ZERO,
-                    Reason.OTHER,
+                    FailureReason.OTHER,
                     "Opsgenie has not processed the alert's creation yet",
                     true);
         }
-        return Answers.judge(response);
+        return SendResults.judge(response);
     }
 
     private boolean mayStillBeCreated(Notification notification) {

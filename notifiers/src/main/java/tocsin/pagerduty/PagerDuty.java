@@ -1,11 +1,10 @@
 package tocsin.pagerduty;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.GroupHash;
@@ -13,16 +12,17 @@ import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Structured;
 import tocsin.integration.WordingException;
 import tocsin.layout.Layout;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.URI;
@@ -84,7 +84,7 @@ record PagerDuty(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         String action = notification.isFiring() ? "trigger" : "resolve";
@@ -199,7 +199,7 @@ record PagerDuty(
                 .some("group", Cut.toRunes(render.text(event.group()), FIELD_RUNES));
     }
 
-    private Answer post(
+    private HttpResponse post(
             URI url, JsonObject object, Map<String, Object> details, String place, Renderer render)
             throws IOException, InterruptedException {
         byte[] body = with(object, details, place).bytes();
@@ -221,15 +221,17 @@ record PagerDuty(
         return object.with(place, payload.some("custom_details", details).map());
     }
 
-    private static Delivery classify(boolean v1, Answer response) {
+    private static SendResult classify(boolean v1, HttpResponse response) {
         if (v1 && response.status() == 403) {
-            return new TryLater(
-                    Answers.pause(response), Reason.RATE_LIMITED, "unexpected status code 403");
+            return new Retryable(
+                    SendResults.pause(response),
+                    FailureReason.RATE_LIMITED,
+                    "unexpected status code 403");
         }
-        return Answers.judge(response, details(response), "");
+        return SendResults.judge(response, details(response), "");
     }
 
-    private static String details(Answer response) {
+    private static String details(HttpResponse response) {
         Map<String, Object> reply = Json.object(response.body());
         if (reply.isEmpty()) {
             return response.body();

@@ -2,18 +2,18 @@ package tocsin.pushover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.RequestFailure;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
@@ -21,9 +21,9 @@ import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.Ticket;
@@ -105,7 +105,7 @@ record Pushover(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Map<String, String> query = new TreeMap<>();
         query.put("token", render.exact(token.reveal()).strip());
@@ -128,32 +128,33 @@ record Pushover(
         if (texts.ttl().isPositive()) {
             query.put("ttl", String.valueOf(texts.ttl().toSeconds()));
         }
-        Delivery result;
+        SendResult result;
         try {
             result =
                     slots.run(() -> post(query, request.notification().now()))
                             .orElse(
-                                    new Delivery.TryLater(
-                                            Duration.ZERO, Delivery.Reason.OTHER, BUSY));
+                                    new SendResult.Retryable(
+                                            Duration.ZERO, SendResult.FailureReason.OTHER, BUSY));
         } catch (IOException e) {
-            result = Answers.trouble(e);
+            result = SendResults.trouble(e);
         }
-        return result instanceof Delivery.TryLater later && later.pause().compareTo(RETRY_PAUSE) < 0
-                ? new Delivery.TryLater(
-                        RETRY_PAUSE, later.reason(), later.cause(), later.perhapsTaken())
+        return result instanceof SendResult.Retryable later
+                        && later.pause().compareTo(RETRY_PAUSE) < 0
+                ? new SendResult.Retryable(
+                        RETRY_PAUSE, later.reason(), later.cause(), later.inDoubt())
                 : result;
     }
 
-    private Delivery post(Map<String, String> query, Instant now)
+    private SendResult post(Map<String, String> query, Instant now)
             throws IOException, InterruptedException {
         String recipient =
                 Sha256.hex(
                         query.get("token") + " " + query.get("user") + " " + query.get("device"));
-        Optional<Delivery> known = refusals.of(recipient, now);
+        Optional<SendResult> known = refusals.of(recipient, now);
         if (known.isPresent()) {
             return known.get();
         }
-        Answer response =
+        HttpResponse response =
                 sender.send(
                         new Request(
                                 "POST",
@@ -162,10 +163,10 @@ record Pushover(
                                 Map.of("Content-Type", "text/plain"),
                                 Duration.ZERO));
         Map<String, Object> body = Json.object(response.body());
-        Delivery result = judge(response, body);
+        SendResult result = judge(response, body);
         if (response.isSuccess()) {
             refusals.accepted(recipient);
-        } else if (result instanceof Delivery.Refused refused
+        } else if (result instanceof SendResult.Refused refused
                 && !TOO_LARGE.contains(response.status())
                 && Collections.disjoint(CONTENT, body.keySet())) {
             refusals.refused(recipient, now, refused);
@@ -174,26 +175,26 @@ record Pushover(
     }
 
     /// A templated token cannot be rendered again later, so its receipt is of no use.
-    private Delivery judge(Answer response, Map<String, Object> body) throws IOException {
+    private SendResult judge(HttpResponse response, Map<String, Object> body) throws IOException {
         if (response.isSuccess() && Json.text(body, "info").contains("no active devices")) {
-            return new Delivery.Refused(
-                    Delivery.Reason.OTHER,
+            return new SendResult.Refused(
+                    SendResult.FailureReason.OTHER,
                     "not delivered: the user has no active devices; log in to Pushover's app, and"
                             + " check its licence");
         }
         if (response.status() == TOO_MANY_REQUESTS && body.containsKey("errors")) {
-            return new Delivery.Refused(
-                    Delivery.Reason.RATE_LIMITED,
+            return new SendResult.Refused(
+                    SendResult.FailureReason.RATE_LIMITED,
                     "status 429: the messages of this month are used up");
         }
         String receipt = Json.text(body, "receipt");
         if (!response.isSuccess()
                 || !receipt.matches("\\w{1,64}")
                 || token.reveal().contains("{{")) {
-            return Answers.judge(response);
+            return SendResults.judge(response);
         }
 
-        return new Delivery.Delivered(Map.of(), "status " + response.status())
+        return new SendResult.Delivered(Map.of(), "status " + response.status())
                 .withTicket(new Ticket(receipt, ""));
     }
 
@@ -215,7 +216,7 @@ record Pushover(
     }
 
     private Result readReceipt(String id) throws IOException, InterruptedException {
-        Answer response =
+        HttpResponse response =
                 sender.send(
                         new Request(
                                 "GET",
@@ -241,7 +242,7 @@ record Pushover(
     }
 
     private Result cancelReceipt(String id) throws IOException, InterruptedException {
-        Answer response =
+        HttpResponse response =
                 sender.send(
                         new Request(
                                 "POST",
@@ -275,9 +276,9 @@ record Pushover(
     }
 
     /// Pushover blocks a client that repeats requests which it has refused.
-    private static Result failure(Answer response) {
+    private static Result failure(HttpResponse response) {
         String status = "status code " + response.status();
-        return Answers.judge(response) instanceof Delivery.Refused
+        return SendResults.judge(response) instanceof SendResult.Refused
                 ? new Ended(
                         Receipt.State.UNKNOWN,
                         "Pushover refused the alarm's receipt with " + status)

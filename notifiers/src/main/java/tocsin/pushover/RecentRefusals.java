@@ -1,6 +1,6 @@
 package tocsin.pushover;
 
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,24 +22,24 @@ final class RecentRefusals {
 
     private final Map<String, Streak> streaks = new ConcurrentHashMap<>();
 
-    private record Streak(int count, Instant at, Delivery.Refused last) {}
+    private record Streak(int count, Instant at, SendResult.Refused last) {}
 
     /// The result to report instead of making a request, if there is one.
-    Optional<Delivery> of(String recipient, Instant now) {
+    Optional<SendResult> of(String recipient, Instant now) {
         return Optional.ofNullable(streaks.get(recipient))
                 .filter(streak ->
                         streak.count() >= LIMIT
                                 && Duration.between(streak.at(), now).abs().compareTo(PAUSE) < 0)
                 .map(Streak::last)
                 .map(last ->
-                        new Delivery.Refused(
+                        new SendResult.Refused(
                                 last.reason(),
                                 "not sent, because Pushover refused this recipient less than a"
                                         + " minute ago: "
                                         + last.cause()));
     }
 
-    void refused(String recipient, Instant now, Delivery.Refused result) {
+    void refused(String recipient, Instant now, SendResult.Refused result) {
         streaks.compute(
                 recipient,
                 (_, before) -> new Streak(before == null ? 1 : before.count() + 1, now, result));

@@ -2,28 +2,28 @@ package tocsin.rocketchat;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
 
 import java.io.IOException;
 import java.net.URI;
@@ -77,7 +77,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer plain)
+    public SendResult send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "__subject");
         String channel = render.exact(texts.channel()).strip();
@@ -137,18 +137,18 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
                 .map();
     }
 
-    private static Delivery classify(String before, Answer response) throws IOException {
+    private static SendResult classify(String before, HttpResponse response) throws IOException {
         if (!response.isSuccess()) {
-            return Answers.judge(response, response.body(), before);
+            return SendResults.judge(response, response.body(), before);
         }
         Map<String, Object> reply = Json.object(response.text());
         if (reply.isEmpty()) {
-            return Answers.unreadable(before + "could not unmarshal JSON response");
+            return SendResults.unreadable(before + "could not unmarshal JSON response");
         }
         return Boolean.TRUE.equals(reply.get("success"))
                 ? new Delivered(Map.of(), "success")
                 : new Refused(
-                        Reason.CLIENT_ERROR,
+                        FailureReason.CLIENT_ERROR,
                         before + "error response from Rocketchat: " + Json.text(reply, "error"));
     }
 }

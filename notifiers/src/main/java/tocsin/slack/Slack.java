@@ -1,27 +1,27 @@
 package tocsin.slack;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Layout;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 import tocsin.slack.SlackMessage.Content;
 
 import java.io.IOException;
@@ -61,7 +61,7 @@ record Slack(
     private static final String CHANNEL_NAME = "channelName";
 
     /// The result of a request, with the kind of its error.
-    private record Response(Delivery delivery, SlackError error) {
+    private record Response(SendResult delivery, SlackError error) {
         Response keeping(Map<String, String> first) {
             return delivery instanceof Delivered delivered
                     ? new Response(new Delivered(first, delivered.reply()), error)
@@ -74,7 +74,8 @@ record Slack(
         }
 
         boolean isRateLimited() {
-            return delivery instanceof TryLater later && later.reason() == Reason.RATE_LIMITED;
+            return delivery instanceof Retryable later
+                    && later.reason() == FailureReason.RATE_LIMITED;
         }
 
         String cause() {
@@ -110,7 +111,7 @@ record Slack(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         String channel = render.exact(message.channel()).strip();
         Content content = message.content(request, render);
@@ -234,7 +235,7 @@ record Slack(
         return URI.create(post.toString().replaceFirst("/chat\\.postMessage$", "/chat.update"));
     }
 
-    private Answer post(URI to, JsonObject body, String channel, Map<String, ?> place)
+    private HttpResponse post(URI to, JsonObject body, String channel, Map<String, ?> place)
             throws IOException, InterruptedException {
         var whole = new JsonObject().some("channel", channel);
         new TreeMap<>(place).forEach(whole::some);
@@ -242,12 +243,12 @@ record Slack(
         return sender.send(Request.json(to, whole.bytes(), timeout));
     }
 
-    private static boolean isJson(Answer response) {
+    private static boolean isJson(HttpResponse response) {
         return response.contentType().toLowerCase(Locale.ROOT).startsWith("application/json");
     }
 
     /// An incoming webhook has the name of its error as the body.
-    private static Response classify(String channel, Answer response) throws IOException {
+    private static Response classify(String channel, HttpResponse response) throws IOException {
         String name =
                 isJson(response)
                         ? Json.text(Json.object(response.body()), "error")
@@ -255,9 +256,9 @@ record Slack(
         return new Response(result(channel, response), SlackError.of(name));
     }
 
-    private static Delivery result(String channel, Answer response) throws IOException {
-        Delivery byStatus =
-                Answers.judge(response, response.body(), "channel \"" + channel + "\": ");
+    private static SendResult result(String channel, HttpResponse response) throws IOException {
+        SendResult byStatus =
+                SendResults.judge(response, response.body(), "channel \"" + channel + "\": ");
         if (!(byStatus instanceof Delivered)) {
             return byStatus;
         }
@@ -269,12 +270,12 @@ record Slack(
                 : refused(channel, "received an error response from Slack: " + response.body());
     }
 
-    private static Delivery json(String channel, Answer response) throws IOException {
+    private static SendResult json(String channel, HttpResponse response) throws IOException {
         Map<String, Object> reply = Json.object(response.text());
         // Rocket.Chat accepts Slack payloads, but responds with `success` instead of `ok`.
         Object result = reply.getOrDefault("ok", reply.getOrDefault("success", false));
         if (reply.isEmpty() || !(result instanceof Boolean ok)) {
-            return Answers.unreadable(
+            return SendResults.unreadable(
                     "channel \""
                             + channel
                             + "\": could not unmarshal JSON response: "
@@ -295,9 +296,9 @@ record Slack(
         SlackError kind = SlackError.of(error);
         boolean limited = kind == SlackError.RATE_LIMITED;
         if (limited || kind == SlackError.TEMPORARY) {
-            return new TryLater(
-                    Answers.pause(response),
-                    limited ? Reason.RATE_LIMITED : Reason.SERVER_ERROR,
+            return new Retryable(
+                    SendResults.pause(response),
+                    limited ? FailureReason.RATE_LIMITED : FailureReason.SERVER_ERROR,
                     "channel \"" + channel + "\": error response from Slack: " + error);
         }
         // For invalid blocks, `errors` has the path of each offending field.
@@ -308,13 +309,13 @@ record Slack(
                 kind == SlackError.UNAUTHORIZED);
     }
 
-    private static Delivery refused(String channel, String cause) {
+    private static SendResult refused(String channel, String cause) {
         return refused(channel, cause, false);
     }
 
-    private static Delivery refused(String channel, String cause, boolean unauthorized) {
+    private static SendResult refused(String channel, String cause, boolean unauthorized) {
         return new Refused(
-                unauthorized ? Reason.AUTH_ERROR : Reason.CLIENT_ERROR,
+                unauthorized ? FailureReason.AUTH_ERROR : FailureReason.CLIENT_ERROR,
                 "channel \"" + channel + "\": " + cause);
     }
 }

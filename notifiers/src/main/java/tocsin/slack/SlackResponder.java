@@ -1,17 +1,17 @@
 package tocsin.slack;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSettings;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Defaults;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.SendResults;
 import tocsin.integration.Urls;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.URI;
@@ -57,7 +57,7 @@ public final class SlackResponder {
     /// Adds a note to the message, or posts the note if the message cannot be replaced.
     ///
     /// @param what such as `2 alerts silenced`
-    public Delivery confirm(SlackClick click, String what, Instant until, Sleeper sleeper)
+    public SendResult confirm(SlackClick click, String what, Instant until, Sleeper sleeper)
             throws InterruptedException {
         String note =
                 "%s by <@%s> until <!date^%d^{date_short_pretty} {time}|%s>"
@@ -68,14 +68,14 @@ public final class SlackResponder {
                                 until.truncatedTo(ChronoUnit.SECONDS));
         if (!click.message().isEmpty()
                 && post(click, new ClickedMessage(click, note).replacement(), sleeper)
-                        instanceof Delivery.Delivered delivered) {
+                        instanceof SendResult.Delivered delivered) {
             return delivered;
         }
         return post(click, reply("in_channel", note), sleeper);
     }
 
     /// Shows an error to the user who clicked.
-    public Delivery reject(SlackClick click, String reason, Sleeper sleeper)
+    public SendResult reject(SlackClick click, String reason, Sleeper sleeper)
             throws InterruptedException {
         return post(click, reply("ephemeral", HtmlMarkup.INSTANCE.escape(reason)), sleeper);
     }
@@ -88,10 +88,10 @@ public final class SlackResponder {
     }
 
     /// Retries once, which keeps [#confirm] within the five uses of a response URL.
-    private Delivery post(SlackClick click, JsonObject body, Sleeper sleeper)
+    private SendResult post(SlackClick click, JsonObject body, Sleeper sleeper)
             throws InterruptedException {
-        Delivery first = attempt(click, body);
-        if (!(first instanceof Delivery.TryLater later)) {
+        SendResult first = attempt(click, body);
+        if (!(first instanceof SendResult.Retryable later)) {
             return first;
         }
         sleeper.sleep(
@@ -99,22 +99,23 @@ public final class SlackResponder {
         return attempt(click, body);
     }
 
-    private Delivery attempt(SlackClick click, JsonObject body) throws InterruptedException {
+    private SendResult attempt(SlackClick click, JsonObject body) throws InterruptedException {
         try {
             URI url = Urls.of(click.responseUrl());
             if (!SLACK_ORIGINS.contains(origin(url))
                     && !origin(url).equals(origin(Urls.of(apiUrl)))) {
-                return new Delivery.Refused(
-                        Delivery.Reason.OTHER,
+                return new SendResult.Refused(
+                        SendResult.FailureReason.OTHER,
                         "response_url belongs to neither Slack nor the configured API");
             }
-            Answer response = sender.send(HttpSender.Request.json(url, body.bytes(), TIMEOUT));
+            HttpResponse response =
+                    sender.send(HttpSender.Request.json(url, body.bytes(), TIMEOUT));
             String details = new Redaction(List.of(click.responseUrl())).of(response.body());
             return response.isSuccess() && Json.object(response.body()).containsKey("error")
-                    ? new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, details)
-                    : Answers.judge(response, details, "");
+                    ? new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, details)
+                    : SendResults.judge(response, details, "");
         } catch (IOException e) {
-            return Answers.trouble(e);
+            return SendResults.trouble(e);
         }
     }
 

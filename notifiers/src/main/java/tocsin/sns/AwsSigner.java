@@ -9,7 +9,7 @@ import software.amazon.awssdk.http.auth.spi.signer.HttpSigner;
 
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
-import tocsin.http.SayableException;
+import tocsin.http.RedactedException;
 import tocsin.http.UnsendableException;
 import tocsin.net.WebUrl;
 
@@ -91,6 +91,6 @@ final class AwsSigner {
     private static IOException failure(RuntimeException e) {
         return e.getCause() instanceof UnsendableException denied
                 ? denied
-                : new SayableException("cannot get AWS credentials: " + e.getMessage(), e);
+                : new RedactedException("cannot get AWS credentials: " + e.getMessage(), e);
     }
 }

@@ -1,14 +1,14 @@
 package tocsin.sns;
 
 import tocsin.alert.PhoneNumbers;
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.Network;
-import tocsin.integration.Answers;
 import tocsin.integration.Cut;
 import tocsin.integration.GroupHash;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Settings;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
@@ -16,11 +16,11 @@ import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +83,7 @@ final class Sns implements Previewable {
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         AwsSigner signer = signers.current();
         String apiUrl = render.exact(texts.apiUrl());
@@ -93,22 +93,22 @@ final class Sns implements Previewable {
         return classify(sender.send(signer.sign(url, body, clock.instant())));
     }
 
-    private Delivery classify(Answer response) throws IOException {
+    private SendResult classify(HttpResponse response) throws IOException {
         if (response.isSuccess()
                 && !response.text().isBlank()
                 && !response.text().contains("<PublishResult")) {
-            return Answers.unreadable("the response has no PublishResult");
+            return SendResults.unreadable("the response has no PublishResult");
         }
         String message = element(response.body(), "Message");
         String details = message.isEmpty() ? response.body() : message;
         String error = texts.phoneNumber().isEmpty() ? details : PhoneNumbers.hide(details);
         if (THROTTLED.contains(element(response.body(), "Code"))) {
-            return new TryLater(
-                    Answers.pause(response),
-                    Reason.RATE_LIMITED,
+            return new Retryable(
+                    SendResults.pause(response),
+                    FailureReason.RATE_LIMITED,
                     "SNS throttled the request: " + error);
         }
-        return Answers.judge(response, error, "");
+        return SendResults.judge(response, error, "");
     }
 
     private Map<String, String> form(Notification notification, Renderer render)

@@ -1,10 +1,9 @@
 package tocsin.telegram;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.HtmlMarkup;
 import tocsin.integration.Json;
@@ -12,6 +11,7 @@ import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.Urls;
 import tocsin.layout.Layout;
@@ -19,10 +19,10 @@ import tocsin.layout.Message;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
 import tocsin.layout.Room;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.URI;
@@ -57,7 +57,7 @@ record Telegram(
                     Pattern.CASE_INSENSITIVE);
 
     @Override
-    public Delivery send(SendRequest request, Renderer unescaped)
+    public SendResult send(SendRequest request, Renderer unescaped)
             throws IOException, InterruptedException {
         Renderer render = escaping(unescaped);
         Optional<Layout> drawn = drawnLayout();
@@ -65,7 +65,7 @@ record Telegram(
             return sendLayout(drawn.get(), request, render);
         }
         String text = text(render);
-        Answer response = post(fit(text, render), parseMode);
+        HttpResponse response = post(fit(text, render), parseMode);
         if (!parseMode.isEmpty() && refusesMarkup(response, render)) {
             response = post(render.fit(visible(text), MESSAGE), "");
         }
@@ -73,10 +73,11 @@ record Telegram(
     }
 
     /// The layout is HTML, whichever markup `parse_mode` names, unless that asks for plain text.
-    private Delivery sendLayout(Layout drawn, SendRequest request, Renderer render)
+    private SendResult sendLayout(Layout drawn, SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         if (!parseMode.isEmpty()) {
-            Answer response = post(TelegramFormat.html(drawn.compose(request, HTML_ROOM)), "HTML");
+            HttpResponse response =
+                    post(TelegramFormat.html(drawn.compose(request, HTML_ROOM)), "HTML");
             if (!refusesMarkup(response, render)) {
                 return classify(response);
             }
@@ -119,7 +120,7 @@ record Telegram(
     }
 
     /// Whether the message should be sent again as plain text, which this reports.
-    private static boolean refusesMarkup(Answer response, Renderer render) {
+    private static boolean refusesMarkup(HttpResponse response, Renderer render) {
         String error = Json.text(Json.object(response.body()), "description");
         boolean isRefused = response.status() == 400 && CONTENT_ERROR.matcher(error).find();
         if (isRefused) {
@@ -128,7 +129,7 @@ record Telegram(
         return isRefused;
     }
 
-    private Answer post(String text, String mode) throws IOException, InterruptedException {
+    private HttpResponse post(String text, String mode) throws IOException, InterruptedException {
         byte[] body =
                 new JsonObject()
                         .with("chat_id", chat.reveal())
@@ -152,22 +153,22 @@ record Telegram(
     }
 
     /// The body holds the result and the retry delay. A 200 without `ok` comes from a proxy.
-    private static Delivery classify(Answer response) throws IOException {
+    private static SendResult classify(HttpResponse response) throws IOException {
         Map<String, Object> reply =
                 Json.object(response.isSuccess() ? response.text() : response.body());
         String details = Json.text(reply, "description");
         if (response.status() == 429
                 && Json.object(reply.get("parameters")).get("retry_after") instanceof Long pause) {
             var asked = Duration.ofSeconds(Math.clamp(pause, 0, 600));
-            return new TryLater(
-                    asked, Reason.RATE_LIMITED, "unexpected status code 429: " + details);
+            return new Retryable(
+                    asked, FailureReason.RATE_LIMITED, "unexpected status code 429: " + details);
         }
         if (response.isSuccess() && !Boolean.TRUE.equals(reply.get("ok"))) {
-            return Answers.unreadable("unexpected response from Telegram: " + details);
+            return SendResults.unreadable("unexpected response from Telegram: " + details);
         }
         if (Json.object(reply.get("parameters")).get("migrate_to_chat_id") instanceof Long chat) {
             details += "; the group has a new ID, so set chat_id to " + chat;
         }
-        return Answers.judge(response, details.isEmpty() ? response.body() : details, "");
+        return SendResults.judge(response, details.isEmpty() ? response.body() : details, "");
     }
 }

@@ -1,20 +1,20 @@
 package tocsin.twilio;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.RequestFailure;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Degradation;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Sha256;
 import tocsin.integration.TextLimit;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.Ticket;
@@ -72,7 +72,7 @@ record Twilio(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws IOException, InterruptedException {
         Notification notification = request.notification();
         String code = TwilioCallback.code(notification);
@@ -92,7 +92,7 @@ record Twilio(
             String hint = answerAt.isPresent() ? "\nTo acknowledge, reply: ack " + code : "";
             form.put("Body", words(request, WRITTEN.minus(hint), render) + hint);
         }
-        Answer response = api.create(mode.resource, form);
+        HttpResponse response = api.create(mode.resource, form);
         if (!response.isSuccess()) {
             return api.failure(response);
         }
@@ -103,10 +103,10 @@ record Twilio(
                         : mode == Mode.CALL ? id : TwilioCallback.replyKey(to, code);
         // A retry would ring again, so a response without an ID counts as accepted.
         if (!id.matches("\\w{1,64}")) {
-            return Answers.judge(response);
+            return SendResults.judge(response);
         }
 
-        return new Delivery.Delivered(Map.of(), "queued as " + id)
+        return new SendResult.Delivered(Map.of(), "queued as " + id)
                 .withTicket(new Ticket(id, replyKey));
     }
 
@@ -148,7 +148,7 @@ record Twilio(
     @Override
     public Result poll(String id) throws InterruptedException {
         try {
-            Answer response = api.get(mode.resource, id);
+            HttpResponse response = api.get(mode.resource, id);
             return response.isSuccess()
                     ? outcome(Json.object(response.text()))
                     : new Failed("unexpected status code " + response.status());
@@ -160,7 +160,7 @@ record Twilio(
     private Result outcome(Map<String, Object> resource) {
         String status = Json.text(resource, "status");
         String code = TwilioApi.code(resource, "error_code");
-        String why = " (" + (code.isEmpty() ? status : TwilioApi.describe(code)) + ")";
+        String reason = " (" + (code.isEmpty() ? status : TwilioApi.describe(code)) + ")";
         return switch (status) {
             case "completed" ->
                     Json.text(resource, "answered_by").matches("machine.*|fax")
@@ -168,14 +168,14 @@ record Twilio(
                             : new Ended(Receipt.State.REACHED, "the call was answered");
             case "delivered", "read" -> new Ended(Receipt.State.REACHED, "the SMS was delivered");
             case "busy", "no-answer" ->
-                    new Ended(Receipt.State.NOT_ANSWERED, "the call was not answered" + why);
+                    new Ended(Receipt.State.NOT_ANSWERED, "the call was not answered" + reason);
             case "failed", "canceled", "undelivered" ->
                     new Ended(
                             Receipt.State.NOT_DELIVERED,
                             (mode == Mode.CALL
                                             ? "the call was not connected"
                                             : "the SMS was not delivered")
-                                    + why);
+                                    + reason);
             default -> new Pending();
         };
     }

@@ -3,14 +3,14 @@ package tocsin.twilio;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import tocsin.alert.PhoneNumbers;
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Json;
+import tocsin.integration.SendResults;
 import tocsin.integration.Urls;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.URI;
@@ -39,13 +39,13 @@ record TwilioApi(HttpSender sender, URI url, String account, String user, Secret
                     "21610", "the recipient has unsubscribed, and must text START to the sender",
                     "30034", "register the sender for A2P 10DLC");
 
-    Answer create(String resource, Map<String, String> form)
+    HttpResponse create(String resource, Map<String, String> form)
             throws IOException, InterruptedException {
         return sender.send(
                 request("POST", resource, Urls.form(new TreeMap<>(form)), Duration.ZERO));
     }
 
-    Answer get(String resource, String id) throws IOException, InterruptedException {
+    HttpResponse get(String resource, String id) throws IOException, InterruptedException {
         return sender.send(request("GET", resource + "/" + Urls.segment(id), "", POLL_TIMEOUT));
     }
 
@@ -68,13 +68,13 @@ record TwilioApi(HttpSender sender, URI url, String account, String user, Secret
     }
 
     /// Classifies an error by its status. Twilio uses 429 and 5xx for all that can be retried.
-    Delivery failure(Answer response) throws IOException {
+    SendResult failure(HttpResponse response) throws IOException {
         Map<String, Object> error = Json.object(response.body());
         String code = code(error, "code");
         String message = code.isEmpty() ? response.body() : Json.text(error, "message");
         String safe =
                 PhoneNumbers.hide(new Redaction(List.of(Secret.of(login()), password)).of(message));
-        return Answers.judge(
+        return SendResults.judge(
                 response, code.isEmpty() ? safe : safe + " (" + describe(code) + ")", "");
     }
 

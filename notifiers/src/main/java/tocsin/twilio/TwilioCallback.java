@@ -10,7 +10,7 @@ import tocsin.integration.Sha256;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.receipt.Replies;
 
 import java.io.IOException;
@@ -33,18 +33,19 @@ public final class TwilioCallback {
     private static final Pattern ACK = Pattern.compile("(?is)\\s*ack(?![a-z])\\D*(\\d*).*");
 
     private final List<Map.Entry<String, String>> form;
-    private final Map<Place, Twilio> signers;
+    private final Map<IntegrationId, Twilio> signers;
 
     /// Acknowledges the alerts of a call or message, and returns when that is durable.
     public interface Acknowledger {
         /// Acknowledges the request with a reply key.
         ///
         /// @param places the integrations that may have sent it
-        Replies.Result reply(Set<Place> places, String replyKey, String comment)
+        Replies.Result reply(Set<IntegrationId> places, String replyKey, String comment)
                 throws InterruptedException;
     }
 
-    private TwilioCallback(List<Map.Entry<String, String>> form, Map<Place, Twilio> signers) {
+    private TwilioCallback(
+            List<Map.Entry<String, String>> form, Map<IntegrationId, Twilio> signers) {
         this.form = form;
         this.signers = signers;
     }
@@ -65,13 +66,14 @@ public final class TwilioCallback {
         return !integrations(receivers).isEmpty();
     }
 
-    private static Map<Place, Twilio> integrations(List<Receiver> receivers) {
-        var found = new HashMap<Place, Twilio>();
+    private static Map<IntegrationId, Twilio> integrations(List<Receiver> receivers) {
+        var found = new HashMap<IntegrationId, Twilio>();
         for (Receiver receiver : receivers) {
             for (Integration each : receiver.integrations()) {
                 if (each.followUp().orElse(null) instanceof Twilio twilio
                         && twilio.callback().isPresent()) {
-                    found.put(new Place(receiver.name(), each.name(), each.index()), twilio);
+                    found.put(
+                            new IntegrationId(receiver.name(), each.name(), each.index()), twilio);
                 }
             }
         }
@@ -93,7 +95,7 @@ public final class TwilioCallback {
                         .toList();
         var signed = new TwilioSignature(signature, form);
         var verdicts = new HashMap<Twilio.Callback, Boolean>();
-        Map<Place, Twilio> signers = integrations(receivers);
+        Map<IntegrationId, Twilio> signers = integrations(receivers);
         signers.values()
                 .removeIf(twilio ->
                         !verdicts.computeIfAbsent(

@@ -1,26 +1,26 @@
 package tocsin.victorops;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
-import tocsin.integration.Answers;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
 
 import java.io.IOException;
 import java.net.URI;
@@ -67,7 +67,7 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         String type = render.text(texts.messageType()).strip();
@@ -98,12 +98,12 @@ record VictorOps(HttpSender sender, URI api, Secret key, MessageTemplates texts)
                 sender.send(Request.json(Urls.below(api, path), Json.encode(body), Duration.ZERO)));
     }
 
-    private static Delivery classify(Answer response) {
+    private static SendResult classify(HttpResponse response) {
         Map<String, Object> reply = Json.object(response.body());
         return response.isSuccess() && Json.text(reply, "result").equals("failure")
                 ? new Refused(
-                        Reason.CLIENT_ERROR,
+                        FailureReason.CLIENT_ERROR,
                         "error response from VictorOps: " + Json.text(reply, "message"))
-                : Answers.judge(response);
+                : SendResults.judge(response);
     }
 }

@@ -2,18 +2,18 @@ package tocsin.webex;
 
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
-import tocsin.integration.Answers;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.URI;
@@ -30,7 +30,7 @@ record Webex(HttpSender sender, URI url, String roomId, MessageField message)
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer plain)
+    public SendResult send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "webex.default.message", "__subject");
         byte[] body =
@@ -38,6 +38,6 @@ record Webex(HttpSender sender, URI url, String roomId, MessageField message)
                         .with("markdown", render.fit(render.required(message), MESSAGE))
                         .some("roomId", render.exact(roomId).strip())
                         .bytes();
-        return Answers.judge(sender.send(Request.json(url, body, Duration.ZERO)));
+        return SendResults.judge(sender.send(Request.json(url, body, Duration.ZERO)));
     }
 }

@@ -3,18 +3,18 @@ package tocsin.webhook;
 import tocsin.http.HttpSender;
 import tocsin.http.Secret;
 import tocsin.http.UnsendableException;
-import tocsin.integration.Answers;
 import tocsin.integration.Json;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.Structured;
 import tocsin.integration.Urls;
 import tocsin.integration.WebhookBody;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -52,7 +52,7 @@ record Webhook(
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer render)
+    public SendResult send(SendRequest request, Renderer render)
             throws WordingException, IOException, InterruptedException {
         Notification notification = request.notification();
         String target = url.reveal();
@@ -70,7 +70,7 @@ record Webhook(
         var post =
                 new HttpSender.Request(
                         "POST", Urls.of(target), bytes(body, render), headers, timeout);
-        return body.noted(Answers.judge(sender.send(post)));
+        return body.noted(SendResults.judge(sender.send(post)));
     }
 
     @Override

@@ -2,29 +2,29 @@ package tocsin.wechat;
 
 import org.jspecify.annotations.Nullable;
 
-import tocsin.http.Answer;
+import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
-import tocsin.integration.Answers;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
+import tocsin.integration.SendResults;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
 import tocsin.integration.Urls;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.URI;
@@ -43,15 +43,16 @@ final class WeChat implements Previewable {
     private static final Duration TOKEN_LIFE = Duration.ofHours(2);
     private static final TextLimit MESSAGE = new TextLimit(2_048, Unit.BYTES);
     private static final Set<Long> INVALID_TOKEN = Set.of(40_001L, 40_014L, 42_001L);
-    private static final Map<Long, Reason> TEMPORARY =
+    private static final Map<Long, FailureReason> TEMPORARY =
             Map.of(
                     -1L,
-                    Reason.SERVER_ERROR,
+                    FailureReason.SERVER_ERROR,
                     45_009L,
-                    Reason.RATE_LIMITED,
+                    FailureReason.RATE_LIMITED,
                     45_033L,
-                    Reason.RATE_LIMITED);
-    private static final Delivery NO_JSON = Answers.unreadable("the response is not valid JSON");
+                    FailureReason.RATE_LIMITED);
+    private static final SendResult NO_JSON =
+            SendResults.unreadable("the response is not valid JSON");
 
     private final HttpSender sender;
     private final URI api;
@@ -89,15 +90,15 @@ final class WeChat implements Previewable {
     }
 
     @Override
-    public Delivery send(SendRequest request, Renderer plain)
+    public SendResult send(SendRequest request, Renderer plain)
             throws WordingException, IOException, InterruptedException {
         Renderer render = plain.escaping(Markup.CHAT, "__tocsin_message", "__subject");
         Token cached = token.get();
         String corp = render.exact(texts.corpId()).strip();
         if (cached == null || !clock.instant().isBefore(cached.until())) {
-            Answer response = fetchToken(corp, render.exact(secret.reveal()).strip());
+            HttpResponse response = fetchToken(corp, render.exact(secret.reveal()).strip());
             if (!response.isSuccess()) {
-                return Answers.judge(response);
+                return SendResults.judge(response);
             }
             Map<String, Object> reply = Json.object(response.text());
             if (reply.isEmpty()) {
@@ -108,7 +109,7 @@ final class WeChat implements Previewable {
                 return temporaryFailure(reply)
                         .orElseGet(() ->
                                 new Refused(
-                                        Reason.AUTH_ERROR,
+                                        FailureReason.AUTH_ERROR,
                                         "invalid APISecret for CorpID: " + corp));
             }
             cached = new Token(text, clock.instant().plus(TOKEN_LIFE));
@@ -118,7 +119,8 @@ final class WeChat implements Previewable {
         return classify(sender.send(Request.json(url, body(render), Duration.ZERO)), render);
     }
 
-    private Answer fetchToken(String corp, String key) throws IOException, InterruptedException {
+    private HttpResponse fetchToken(String corp, String key)
+            throws IOException, InterruptedException {
         Map<String, String> query = new LinkedHashMap<>();
         query.put("corpid", corp);
         query.put("corpsecret", key);
@@ -146,9 +148,9 @@ final class WeChat implements Previewable {
                 .bytes();
     }
 
-    private Delivery classify(Answer response, Renderer render) throws IOException {
+    private SendResult classify(HttpResponse response, Renderer render) throws IOException {
         if (!response.isSuccess()) {
-            return Answers.judge(response);
+            return SendResults.judge(response);
         }
         Map<String, Object> reply = Json.object(response.text());
         if (!(reply.getOrDefault("errcode", 0L) instanceof Long code) || reply.isEmpty()) {
@@ -166,15 +168,17 @@ final class WeChat implements Previewable {
         }
         if (INVALID_TOKEN.contains(code)) {
             token.set(null);
-            return new TryLater(Duration.ZERO, Reason.AUTH_ERROR, message);
+            return new Retryable(Duration.ZERO, FailureReason.AUTH_ERROR, message);
         }
-        return temporaryFailure(reply).orElseGet(() -> new Refused(Reason.CLIENT_ERROR, message));
+        return temporaryFailure(reply)
+                .orElseGet(() -> new Refused(FailureReason.CLIENT_ERROR, message));
     }
 
-    private static Optional<Delivery> temporaryFailure(Map<String, Object> reply) {
-        Reason reason = reply.get("errcode") instanceof Long code ? TEMPORARY.get(code) : null;
+    private static Optional<SendResult> temporaryFailure(Map<String, Object> reply) {
+        FailureReason reason =
+                reply.get("errcode") instanceof Long code ? TEMPORARY.get(code) : null;
         return reason == null
                 ? Optional.empty()
-                : Optional.of(new TryLater(Duration.ZERO, reason, Json.text(reply, "errmsg")));
+                : Optional.of(new Retryable(Duration.ZERO, reason, Json.text(reply, "errmsg")));
     }
 }

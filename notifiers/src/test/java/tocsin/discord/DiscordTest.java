@@ -9,9 +9,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.time.Duration;
 import java.util.Map;
@@ -80,7 +80,7 @@ final class DiscordTest {
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOfSatisfying(
-                            Delivery.TryLater.class,
+                            SendResult.Retryable.class,
                             later -> assertThat(later.pause()).isEqualTo(pause));
         }
     }

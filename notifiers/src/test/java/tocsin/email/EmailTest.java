@@ -16,14 +16,14 @@ import org.junit.jupiter.api.Test;
 import tocsin.http.Tls;
 import tocsin.integration.Fixtures;
 import tocsin.integration.MessageField;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class EmailTest {
     @Test
     void aMailHasATextAndAnHtmlPart() throws Exception {
         mail.start();
-        Delivery delivery =
+        SendResult delivery =
                 notifier("{to: 'sre@example.org', text: 'Über {{ status }}'}")
                         .send(SendRequest.first(about()));
         assertThat(delivery).isInstanceOf(Delivered.class);
@@ -133,7 +133,7 @@ final class EmailTest {
     @Test
     void aLineFeedInAnAddressIsRefused() throws Exception {
         mail.start();
-        Delivery delivery =
+        SendResult delivery =
                 notifier("{to: \"a@example.org>\\r\\nRCPT TO:<evil@example.org\"}")
                         .send(SendRequest.first(about()));
         assertThat(((Refused) delivery).cause()).contains("control character");
@@ -254,15 +254,15 @@ final class EmailTest {
     @Test
     void aFailingRecipientTemplateSendsNothing() throws Exception {
         mail.start();
-        Delivery delivery = notifier("{to: '{{ fail }}'}").send(SendRequest.first(about()));
-        assertThat(((Refused) delivery).reason()).isEqualTo(Reason.TEMPLATE_ERROR);
+        SendResult delivery = notifier("{to: '{{ fail }}'}").send(SendRequest.first(about()));
+        assertThat(((Refused) delivery).reason()).isEqualTo(FailureReason.TEMPLATE_ERROR);
         assertThat(mail.getReceivedMessages()).isEmpty();
     }
 
     @Test
     void severalSendersAreRejected() throws Exception {
         mail.start();
-        Delivery delivery =
+        SendResult delivery =
                 notifier("{to: 'a@example.org', from: 'a@x.org, b@x.org'}")
                         .send(SendRequest.first(about()));
         assertThat(((Refused) delivery).cause())
@@ -272,7 +272,7 @@ final class EmailTest {
     @Test
     void implicitTlsWorks() throws Exception {
         secure.start();
-        Delivery delivery =
+        SendResult delivery =
                 Fixtures.read(
                                 new EmailKind(),
                                 Map.of(
@@ -293,7 +293,7 @@ final class EmailTest {
     @Test
     void anUnknownCertificateIsRejected() throws Exception {
         secure.start();
-        Delivery delivery =
+        SendResult delivery =
                 Fixtures.read(
                                 new EmailKind(),
                                 Map.of(
@@ -303,7 +303,7 @@ final class EmailTest {
                                         "t@example.org"),
                                 "{to: a@example.org, force_implicit_tls: true}")
                         .send(SendRequest.first(about()));
-        assertThat(delivery).isInstanceOf(TryLater.class);
+        assertThat(delivery).isInstanceOf(Retryable.class);
         assertThat(secure.getReceivedMessages()).isEmpty();
     }
 
@@ -311,7 +311,7 @@ final class EmailTest {
     void requireTlsRejectsAServerWithoutStartTls() throws Exception {
         try (var server = new FakeSmtpServer(Duration.ZERO, false)) {
             String smarthost = "127.0.0.1:" + server.port();
-            Delivery delivery =
+            SendResult delivery =
                     Fixtures.read(
                                     new EmailKind(),
                                     Map.of(
@@ -321,7 +321,7 @@ final class EmailTest {
                                             "t@example.org"),
                                     "{to: a@example.org, require_tls: true}")
                             .send(SendRequest.first(about()));
-            assertThat(((TryLater) delivery).cause())
+            assertThat(((Retryable) delivery).cause())
                     .isEqualTo(
                             "'require_tls' is true (default) but \""
                                     + smarthost
@@ -337,8 +337,8 @@ final class EmailTest {
         String login = "{to: 'a@example.org', auth_username: me, auth_password: ";
         assertThat(notifier(login + "hunter2}").send(SendRequest.first(about())))
                 .isInstanceOf(Delivered.class);
-        Delivery delivery = notifier(login + "wrong-secret}").send(SendRequest.first(about()));
-        assertThat(((Refused) delivery).reason()).isEqualTo(Reason.AUTH_ERROR);
+        SendResult delivery = notifier(login + "wrong-secret}").send(SendRequest.first(about()));
+        assertThat(((Refused) delivery).reason()).isEqualTo(FailureReason.AUTH_ERROR);
         assertThat(((Refused) delivery).cause()).doesNotContain("wrong-secret");
     }
 
@@ -347,7 +347,7 @@ final class EmailTest {
         mail.start();
         Notifier notifier = notifier("{to: 'a@example.org'}");
         mail.stop();
-        assertThat(notifier.send(SendRequest.first(about()))).isInstanceOf(TryLater.class);
+        assertThat(notifier.send(SendRequest.first(about()))).isInstanceOf(Retryable.class);
     }
 
     @Test

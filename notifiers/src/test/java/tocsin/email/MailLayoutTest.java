@@ -16,9 +16,9 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.integration.Fixtures;
 import tocsin.layout.ExampleAlerts;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class MailLayoutTest {
         assertThat(
                         ExampleAlerts.withTrends(mail)
                                 .send(SendRequest.first(ExampleAlerts.ALL.get(example))))
-                .isInstanceOf(Delivery.Delivered.class);
+                .isInstanceOf(SendResult.Delivered.class);
         return List.of(server.getReceivedMessages()).getLast();
     }
 

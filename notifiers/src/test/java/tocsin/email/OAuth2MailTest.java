@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.testkit.OAuthMailServer;
 
 import java.io.IOException;
@@ -84,7 +84,8 @@ final class OAuth2MailTest {
         assertThat(provider.request().body()).isEqualTo("grant_type=client_credentials");
 
         smtp.accept(USER, longToken);
-        assertThat(notifier.send(SendRequest.first(FIRING))).isInstanceOf(Delivery.Delivered.class);
+        assertThat(notifier.send(SendRequest.first(FIRING)))
+                .isInstanceOf(SendResult.Delivered.class);
         assertThat(smtp.mails()).hasSize(3);
 
         smtp.accept(USER, "never issued");

@@ -14,8 +14,8 @@ import tocsin.http.Destinations;
 import tocsin.http.TestNetworks;
 import tocsin.http.Tls;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.net.InetAddress;
 import java.time.Duration;
@@ -71,7 +71,7 @@ final class SmarthostAddressesTest {
     void aDeniedSmarthostIsRefused(boolean implicitTls) throws Exception {
         try (var server = new FakeSmtpServer(Duration.ZERO, false);
                 var network = TestNetworks.network(denying("127.0.0.0/8"), Map.of())) {
-            Delivery result =
+            SendResult result =
                     Fixtures.read(
                                     new EmailKind(),
                                     network,
@@ -80,7 +80,7 @@ final class SmarthostAddressesTest {
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(result)
                     .isInstanceOfSatisfying(
-                            Delivery.Refused.class,
+                            SendResult.Refused.class,
                             refused -> assertThat(refused.cause()).contains("127.0.0.1 is denied"));
         }
     }
@@ -98,7 +98,7 @@ final class SmarthostAddressesTest {
                                     .send(
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
         }
     }
 }

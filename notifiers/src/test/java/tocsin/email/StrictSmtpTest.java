@@ -8,13 +8,13 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 import tocsin.template.TemplateException;
 
 import java.io.BufferedReader;
@@ -171,7 +171,7 @@ final class StrictSmtpTest {
                         "rejected_recipient: gone@x.test: 550 unknown user; grey@x.test: 451"
                                 + " greylisted");
         assertThat(notifier("to: grey2@x.test").send(SendRequest.first(ALERT)))
-                .isInstanceOf(TryLater.class);
+                .isInstanceOf(Retryable.class);
         assertThat(notifier("to: '{{ .Status }}@x.test'").target(ALERT)).isEqualTo("firing@x.test");
         assertThat(notifier("to: gone@x.test").send(SendRequest.first(ALERT)))
                 .isInstanceOf(Refused.class);

@@ -11,11 +11,11 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.receipt.Urgency;
 
 import java.util.List;
@@ -55,11 +55,11 @@ final class GoogleChatTest {
                         List.of(),
                         Map.of());
         try (var sink = new Sink(Sink.json(200, "{}"))) {
-            Delivery result = chat(sink).send(request);
+            SendResult result = chat(sink).send(request);
 
             assertThat(sink.requests().getFirst().json().get("thread"))
                     .isEqualTo(Map.of("threadKey", thread));
-            assertThat(((Delivery.Delivered) result).receiverData())
+            assertThat(((SendResult.Delivered) result).receiverData())
                     .containsEntry("threadKey", thread);
         }
     }
@@ -68,7 +68,7 @@ final class GoogleChatTest {
     void aResolutionIsAReplyInTheGroupsThread() throws Exception {
         try (var sink = new Sink(Sink.json(200, "{}"))) {
             var first =
-                    (Delivery.Delivered)
+                    (SendResult.Delivered)
                             chat(sink)
                                     .send(
                                             SendRequest.first(
@@ -111,7 +111,7 @@ final class GoogleChatTest {
                         Sink.json(200, "{}"))) {
             Notifier chat = chat(sink);
             assertThat(chat.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .contains("CPU high on a", "threadKey")
                     .doesNotContain("cardsV2");

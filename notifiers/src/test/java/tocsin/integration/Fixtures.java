@@ -40,9 +40,9 @@ public final class Fixtures {
 
     /// Renders `{{ template "x" . }}` as `<x>` and `{{ status }}` as the status, fails on `{{
     /// fail`, and prefixes HTML with `html:`.
-    public static final Wording WORDING =
+    public static final NotificationTemplates WORDING =
             notification ->
-                    new Words() {
+                    new BoundTemplates() {
                         @Override
                         public String text(String template) throws WordingException {
                             if (template.contains("{{ fail")) {

@@ -27,25 +27,26 @@ final class TemplateWordingTest {
 
     @Test
     void templatesSeeTheNotification() throws WordingException {
-        Words words =
+        BoundTemplates templates =
                 wording.about(Fixtures.notification(Fixtures.firing("a"), Fixtures.resolved("b")));
-        assertThat(words.text("{{ template \"slack.default.title\" . }}"))
+        assertThat(templates.text("{{ template \"slack.default.title\" . }}"))
                 .isEqualTo("[FIRING:1] HighCPU sre (node critical)");
-        assertThat(words.text("{{ .Receiver }} {{ .Status }} {{ .Alerts.Resolved | len }}"))
+        assertThat(templates.text("{{ .Receiver }} {{ .Status }} {{ .Alerts.Resolved | len }}"))
                 .isEqualTo("team\\.x firing 1");
-        assertThat(words.html("{{ \"<b>\" }}")).isEqualTo("&lt;b&gt;");
-        assertThatThrownBy(() -> words.text("{{ .Nothing }}")).isInstanceOf(WordingException.class);
+        assertThat(templates.html("{{ \"<b>\" }}")).isEqualTo("&lt;b&gt;");
+        assertThatThrownBy(() -> templates.text("{{ .Nothing }}"))
+                .isInstanceOf(WordingException.class);
     }
 
     @Test
     void structuresBecomeJson() throws WordingException {
-        Words words = wording.about(Fixtures.notification(Fixtures.firing("a")));
+        BoundTemplates templates = wording.about(Fixtures.notification(Fixtures.firing("a")));
         Map<String, Object> details =
                 Structured.of(
                                 Map.of(
                                         "n", "{{ .Alerts.Firing | len }}",
                                         "firing", "{{ .Alerts.Firing | toJson }}"))
-                        .renderMap(words);
+                        .renderMap(templates);
         assertThat(details.get("n")).isEqualTo(1L);
         assertThat(details.get("firing")).isInstanceOf(List.class);
     }

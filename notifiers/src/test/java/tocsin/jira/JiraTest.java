@@ -8,11 +8,11 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
 
 import java.util.Map;
 
@@ -45,7 +45,7 @@ final class JiraTest {
     @Test
     void anIssueIsCreated() throws InterruptedException {
         try (var sink = new Sink(NONE, Sink.json(201, "{\"id\":\"7\",\"key\":\"P-1\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery)
@@ -131,7 +131,7 @@ final class JiraTest {
                         found("done"),
                         Sink.reply(204, "", ""),
                         Sink.json(200, "{\"transitions\":[]}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())

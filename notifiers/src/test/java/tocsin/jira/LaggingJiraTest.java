@@ -9,12 +9,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Retryable;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -102,7 +102,7 @@ final class LaggingJiraTest {
                 .receiverData();
     }
 
-    private Delivery resolve(String type, Map<String, String> data) throws InterruptedException {
+    private SendResult resolve(String type, Map<String, String> data) throws InterruptedException {
         return notifier(type)
                 .send(SendRequest.first(Fixtures.notification(data, Fixtures.resolved("a"))));
     }
@@ -149,8 +149,8 @@ final class LaggingJiraTest {
         tokenExpired = true;
         assertThat(resolve("cloud", Map.of()))
                 .isInstanceOfSatisfying(
-                        TryLater.class,
-                        later -> assertThat(later.reason()).isEqualTo(Reason.AUTH_ERROR));
+                        Retryable.class,
+                        later -> assertThat(later.reason()).isEqualTo(FailureReason.AUTH_ERROR));
         tokenExpired = false;
         resolve("cloud", Map.of());
         assertThat(issues).containsExactly("done");

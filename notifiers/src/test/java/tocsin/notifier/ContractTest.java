@@ -16,11 +16,11 @@ import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
 import tocsin.integration.IntegrationKind;
 import tocsin.notifier.Subjects.Subject;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -143,16 +143,16 @@ final class ContractTest {
         return table;
     }
 
-    private static String result(Delivery delivery) {
+    private static String result(SendResult delivery) {
         return switch (delivery) {
             case Delivered _ -> "sent";
-            case TryLater(var pause, var reason, _, _) ->
+            case Retryable(var pause, var reason, _, _) ->
                     "retry " + reason.label() + (pause.isZero() ? "" : " " + pause);
             case Refused(var reason, String _) -> "fail " + reason.label();
         };
     }
 
-    private static Delivery send(Subject subject, String url, Network network)
+    private static SendResult send(Subject subject, String url, Network network)
             throws InterruptedException {
         return subject.at(url, network)
                 .send(
@@ -161,7 +161,8 @@ final class ContractTest {
                                         Map.of(), Fixtures.firing("a"), Fixtures.resolved("b"))));
     }
 
-    private static Delivery response(Subject subject, String response) throws InterruptedException {
+    private static SendResult response(Subject subject, String response)
+            throws InterruptedException {
         return switch (response) {
             case "success" -> response(subject, subject.success(), Fixtures.NETWORK);
             case "302 kept" -> redirected(subject, 302);
@@ -177,7 +178,7 @@ final class ContractTest {
         };
     }
 
-    private static Delivery response(Subject subject, Sink.Reply reply, Network network)
+    private static SendResult response(Subject subject, Sink.Reply reply, Network network)
             throws InterruptedException {
         try (var sink = new Sink(reply)) {
             return send(subject, sink.url(), network);
@@ -185,10 +186,10 @@ final class ContractTest {
     }
 
     /// Redirects every request, and checks that the method and body are kept.
-    private static Delivery redirected(Subject subject, int status) throws InterruptedException {
+    private static SendResult redirected(Subject subject, int status) throws InterruptedException {
         try (var target = new Sink(subject.success());
                 var sink = new Sink(redirect(status, target.url() + "/there"))) {
-            Delivery delivery = send(subject, sink.url(), Fixtures.NETWORK);
+            SendResult delivery = send(subject, sink.url(), Fixtures.NETWORK);
             if (status != 303) {
                 assertThat(target.requests().stream().map(each -> each.method() + each.body()))
                         .isEqualTo(
@@ -214,7 +215,7 @@ final class ContractTest {
     }
 
     private static void check(String response, String name) throws InterruptedException {
-        Delivery delivery = response(Subjects.named(name), response);
+        SendResult delivery = response(Subjects.named(name), response);
         assertThat(result(delivery)).isEqualTo(EXPECTED.get(response).get(name));
         assertThat(delivery.toString()).doesNotContain("secret-token").hasSizeLessThan(3_000);
         if (QUICK.get(response) != null
@@ -239,7 +240,7 @@ final class ContractTest {
         for (Subject subject : Subjects.ALL) {
             response(subject, "success"); // class loading could exceed the short timeout
         }
-        Map<String, Future<Delivery>> responses = new LinkedHashMap<>();
+        Map<String, Future<SendResult>> responses = new LinkedHashMap<>();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             SLOW.forEach((response, reply) ->
                     Subjects.ALL.forEach(subject ->
@@ -249,7 +250,7 @@ final class ContractTest {
                                             response(subject, reply, Fixtures.SHORT_TIMEOUT)))));
         }
         var wrong = new ArrayList<String>();
-        for (Map.Entry<String, Future<Delivery>> each : responses.entrySet()) {
+        for (Map.Entry<String, Future<SendResult>> each : responses.entrySet()) {
             String[] cell = each.getKey().split("\\|");
             String result = result(each.getValue().get());
             if (!result.equals(EXPECTED.get(cell[0]).get(cell[1]))) {
@@ -323,7 +324,7 @@ final class ContractTest {
     }
 
     /// Denies loopback once the first request has arrived, then redirects to a second local server.
-    private static Delivery redirectedToDenied(Subject subject) throws InterruptedException {
+    private static SendResult redirectedToDenied(Subject subject) throws InterruptedException {
         try (var network = TestNetworks.network(Destinations.DEFAULT, Map.of());
                 var target = new Sink(subject.success())) {
             Sink.Reply denyAndRedirect =
@@ -332,7 +333,7 @@ final class ContractTest {
                                 new Destinations(List.of(), List.of(Cidr.parse("127.0.0.0/8"))));
                         redirect(307, target.url()).to(socket, sink);
                     };
-            Delivery delivery = response(subject, denyAndRedirect, network);
+            SendResult delivery = response(subject, denyAndRedirect, network);
             assertThat(target.requests()).isEmpty();
             return delivery;
         }

@@ -13,12 +13,12 @@ import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
 import tocsin.template.TemplateException;
 
 import java.net.URLDecoder;
@@ -41,7 +41,7 @@ final class DegradationTest {
         defaults = Fixtures.withTemplates();
     }
 
-    private record Sent(Delivery result, List<Sink.Request> requests, String reported) {
+    private record Sent(SendResult result, List<Sink.Request> requests, String reported) {
         /// The last value of a JSON, form or query field in the last request that has it.
         String field(String name) {
             assertThat(result).isInstanceOf(Delivered.class);

@@ -19,10 +19,10 @@ import tocsin.layout.ExampleAlerts;
 import tocsin.layout.MessageProvider;
 import tocsin.layout.Preview;
 import tocsin.layout.Previewable;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -54,7 +54,7 @@ final class LayoutsTest {
             throws Exception {
         try (var sink = new Sink(Subjects.named(name).success())) {
             assertThat(notifier(name, sink.url(), field, value).send(SendRequest.first(about)))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             return sink.requests().getFirst();
         }
     }
@@ -240,7 +240,7 @@ final class LayoutsTest {
                         Sink.json(400, "{\"description\":\"can't parse entities\"}"),
                         Subjects.named("telegram").success())) {
             assertThat(notifier("telegram", sink.url(), "", "").send(SendRequest.first(PODS)))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .contains("keeps restarting", "Silence: http")
                     .doesNotContain("parse_mode");
@@ -253,7 +253,7 @@ final class LayoutsTest {
             assertThat(
                             notifier("msteamsv2", sink.url(), "", "")
                                     .send(SendRequest.first(ExampleAlerts.ALL.get("buried"))))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             assertThat(sink.requests().getLast().body())
                     .hasSizeLessThan(8_000)
                     .contains("Only 1.2% left");

@@ -8,10 +8,10 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
 
 import java.util.Map;
 
@@ -147,7 +147,7 @@ final class OpsgenieTest {
                                     .send(
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
-                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
+                    .isEqualTo(new SendResult.Delivered(Map.of(), "status 202"));
             assertThat(sink.requests())
                     .hasSize(4)
                     .last()
@@ -165,7 +165,7 @@ final class OpsgenieTest {
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
                     .isInstanceOfSatisfying(
-                            Delivery.Refused.class,
+                            SendResult.Refused.class,
                             refused -> assertThat(refused.cause()).endsWith("Limit reached"));
         }
     }
@@ -185,22 +185,22 @@ final class OpsgenieTest {
                         missing)) {
             Notifier notifier = notifier(sink.url());
             var created =
-                    (Delivery.Delivered)
+                    (SendResult.Delivered)
                             notifier.send(
                                     SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             var resolved = Fixtures.notification(created.receiverData(), Fixtures.resolved("a"));
             assertThat(notifier.send(SendRequest.first(resolved)))
                     .isInstanceOfSatisfying(
-                            Delivery.TryLater.class,
-                            later -> assertThat(later.perhapsTaken()).isTrue());
+                            SendResult.Retryable.class,
+                            later -> assertThat(later.inDoubt()).isTrue());
             assertThat(notifier.send(SendRequest.first(resolved)))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             assertThat(
                             notifier.send(
                                     SendRequest.first(
                                             Fixtures.notification(Fixtures.resolved("a")))))
                     .as("someone has closed an alert whose creation was confirmed")
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
         }
     }
 
@@ -212,7 +212,7 @@ final class OpsgenieTest {
                                     .send(
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
-                    .isEqualTo(new Delivery.Delivered(Map.of(), "status 202"));
+                    .isEqualTo(new SendResult.Delivered(Map.of(), "status 202"));
         }
     }
 

@@ -8,11 +8,11 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.net.URI;
 import java.util.Map;
@@ -106,7 +106,7 @@ final class PagerDutyTest {
                     .containsEntry("client", "<pagerduty.default.client>")
                     .containsKey("details");
             assertThat(first.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
-                    .isInstanceOf(TryLater.class);
+                    .isInstanceOf(Retryable.class);
         }
     }
 
@@ -114,7 +114,7 @@ final class PagerDutyTest {
     void validationErrorsAreReported() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(400, "{\"message\":\"bad\",\"errors\":[\"x\",\"y\"]}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())

@@ -9,11 +9,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Ticket;
 import tocsin.receipt.Urgency;
@@ -88,7 +88,7 @@ final class PushoverTest {
     void theReceiptIsKeptUnlessTheTokenIsATemplate(String token, boolean kept)
             throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"status\":1,\"receipt\":\"r1\"}"))) {
-            var accepted = new Delivery.Delivered(Map.of(), "status 200");
+            var accepted = new SendResult.Delivered(Map.of(), "status 200");
             assertThat(
                             at(sink, token)
                                     .send(
@@ -140,7 +140,7 @@ final class PushoverTest {
                                     .send(
                                             SendRequest.first(
                                                     Fixtures.notification(Fixtures.firing("a")))))
-                    .isInstanceOf(Delivery.Refused.class);
+                    .isInstanceOf(SendResult.Refused.class);
         }
     }
 
@@ -163,7 +163,7 @@ final class PushoverTest {
                 .contains("at most one of monospace & html must be configured");
     }
 
-    private static Delivery send(Notifier notifier, int second) throws InterruptedException {
+    private static SendResult send(Notifier notifier, int second) throws InterruptedException {
         return notifier.send(
                 SendRequest.first(
                         new Notification(
@@ -208,7 +208,7 @@ final class PushoverTest {
                                 "{\"status\":1,\"receipt\":\"r1\",\"info\":\"no active devices to"
                                         + " send to\"}"))) {
             assertThat(send(at(sink, "t"), 0))
-                    .isInstanceOf(Delivery.Refused.class)
+                    .isInstanceOf(SendResult.Refused.class)
                     .asString()
                     .contains("no active devices");
         }
@@ -218,7 +218,7 @@ final class PushoverTest {
     void aRetryWaitsFiveSeconds() throws InterruptedException {
         for (Sink.Reply reply : List.of(Sink.text(500, ""), Sink.reset())) {
             try (var sink = new Sink(reply)) {
-                assertThat(((Delivery.TryLater) send(at(sink, "t"), 0)).pause()).hasSeconds(5);
+                assertThat(((SendResult.Retryable) send(at(sink, "t"), 0)).pause()).hasSeconds(5);
             }
         }
     }
@@ -230,7 +230,7 @@ final class PushoverTest {
         try (var sink = new Sink(Sink.json(400, "{\"" + invalid + "\":\"invalid\"}"))) {
             Notifier notifier = at(sink, "t");
             for (int second = 0; second < 70; second++) {
-                assertThat(send(notifier, second)).isInstanceOf(Delivery.Refused.class);
+                assertThat(send(notifier, second)).isInstanceOf(SendResult.Refused.class);
             }
             assertThat(sink.requests()).hasSize(requests);
         }

@@ -7,10 +7,10 @@ import org.junit.jupiter.api.Test;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Refused;
 
 import java.util.Map;
 
@@ -53,7 +53,7 @@ final class RocketChatTest {
     @Test
     void anErrorResponseIsReported() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"success\":false,\"error\":\"no room\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())

@@ -16,9 +16,9 @@ import tocsin.http.Sink;
 import tocsin.integration.AlertReference;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.io.IOException;
 import java.net.Socket;
@@ -157,7 +157,7 @@ final class BlockKitTest {
                                     ? BLOCKS.replace("404", "'{{ .Missing }}'")
                                     : BLOCKS);
             assertThat(notifier.send(SendRequest.first(Fixtures.group(1, "x"))))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             assertThat(last().at("/attachments/0/title").asText()).startsWith("[FIRING:1]");
             assertThat(last().at("/attachments/1/blocks/0/elements")).hasSize(4);
             assertThat(Fixtures.degradations(notifier)).contains(cause);
@@ -242,7 +242,7 @@ final class BlockKitTest {
                 .doesNotContain("image_bytes");
         try (var other = new Sink(OK)) {
             assertThat(responder.reject(click(other.url()), "No", pauses::add))
-                    .isInstanceOf(Delivery.Refused.class);
+                    .isInstanceOf(SendResult.Refused.class);
             assertThat(other.requests()).isEmpty();
         }
     }

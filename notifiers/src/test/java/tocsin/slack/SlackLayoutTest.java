@@ -27,10 +27,10 @@ import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.layout.ExampleAlerts;
 import tocsin.layout.Message;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -47,7 +47,7 @@ final class SlackLayoutTest {
                             Fixtures.withTemplates(),
                             "{layout: tocsin, api_url: '%s', %s}".formatted(sink.url(), fields));
             assertThat(ExampleAlerts.withTrends(slack).send(SendRequest.first(about)))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
             return sink.requests().getLast().body();
         }
     }

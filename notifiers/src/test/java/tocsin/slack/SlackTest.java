@@ -10,13 +10,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Reason;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.FailureReason;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.util.Map;
 
@@ -137,7 +137,7 @@ final class SlackTest {
     @Test
     void aWebhookResponseOtherThanOkIsAFailure() throws InterruptedException {
         try (var sink = new Sink(Sink.text(200, "no_text"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())
@@ -169,7 +169,7 @@ final class SlackTest {
     void aBotStoresTheMessageId() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     bot(sink.url(), ", update_message: true")
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery).isEqualTo(new Delivered(THREAD_DATA, "ok"));
@@ -182,7 +182,7 @@ final class SlackTest {
     void aBotUpdatesItsMessage() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     bot(sink.url(), ", update_message: true")
                             .send(
                                     SendRequest.first(
@@ -200,7 +200,7 @@ final class SlackTest {
     void aBotRepliesInTheThread() throws InterruptedException {
         try (var sink =
                 new Sink(Sink.json(200, "{\"ok\":true,\"ts\":\"9.9\",\"channel\":\"C042\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     bot(sink.url(), ", thread_replies: true")
                             .send(
                                     SendRequest.first(
@@ -259,7 +259,7 @@ final class SlackTest {
                 new Sink(
                         Sink.json(200, "{\"ok\":false,\"error\":\"message_not_found\"}"),
                         Sink.json(200, "{\"ok\":true,\"ts\":\"3.4\",\"channel\":\"C042\"}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     bot(sink.url(), ", update_message: true")
                             .send(
                                     SendRequest.first(
@@ -317,7 +317,7 @@ final class SlackTest {
                                             SendRequest.first(
                                                     Fixtures.notification(
                                                             THREAD_DATA, Fixtures.firing("a")))))
-                    .isInstanceOf(TryLater.class);
+                    .isInstanceOf(Retryable.class);
             assertThat(sink.requests()).hasSize(1);
         }
     }
@@ -349,13 +349,13 @@ final class SlackTest {
                         Sink.json(200, "<html>"))) {
             Notifier bot = bot(sink.url(), "");
             var about = Fixtures.notification(Fixtures.firing("a"));
-            assertThat(((TryLater) bot.send(SendRequest.first(about))).reason())
-                    .isEqualTo(Reason.RATE_LIMITED);
+            assertThat(((Retryable) bot.send(SendRequest.first(about))).reason())
+                    .isEqualTo(FailureReason.RATE_LIMITED);
             assertThat(((Refused) bot.send(SendRequest.first(about))).reason())
-                    .isEqualTo(Reason.AUTH_ERROR);
+                    .isEqualTo(FailureReason.AUTH_ERROR);
             assertThat(((Refused) bot.send(SendRequest.first(about))).reason())
-                    .isEqualTo(Reason.CLIENT_ERROR);
-            assertThat(bot.send(SendRequest.first(about))).isInstanceOf(TryLater.class);
+                    .isEqualTo(FailureReason.CLIENT_ERROR);
+            assertThat(bot.send(SendRequest.first(about))).isInstanceOf(Retryable.class);
         }
     }
 
@@ -396,7 +396,7 @@ final class SlackTest {
                 "{\"message\":\"%s\",\"ok\":true,\"ts\":\"1.2\",\"channel\":\"C042\"}"
                         .formatted("x".repeat(100_000));
         try (var sink = new Sink(Sink.json(200, response))) {
-            Delivery delivery =
+            SendResult delivery =
                     bot(sink.url(), "")
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(delivery).isInstanceOf(Delivered.class);

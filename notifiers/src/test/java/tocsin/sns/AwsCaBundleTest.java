@@ -12,8 +12,8 @@ import tocsin.http.Destinations;
 import tocsin.http.TestCertificate;
 import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ final class AwsCaBundleTest {
                                             network,
                                             config.formatted(server.getAddress().getPort()))
                                     .send(SendRequest.first(Fixtures.group(1, ""))))
-                    .isInstanceOf(Delivery.Delivered.class);
+                    .isInstanceOf(SendResult.Delivered.class);
         } finally {
             server.stop(0);
         }

@@ -16,10 +16,10 @@ import tocsin.http.Secret;
 import tocsin.http.Sink;
 import tocsin.http.TestNetworks;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
 
 import java.io.IOException;
 import java.net.URI;
@@ -90,7 +90,7 @@ final class AwsCredentialsTest {
                         .formatted(sns.url(), sigv4));
     }
 
-    private static Delivery send(Notifier notifier) throws InterruptedException {
+    private static SendResult send(Notifier notifier) throws InterruptedException {
         return notifier.send(SendRequest.first(Fixtures.group(1, "")));
     }
 

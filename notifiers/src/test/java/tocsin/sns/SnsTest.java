@@ -6,10 +6,10 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Refused;
 
 import java.util.Map;
 
@@ -48,7 +48,7 @@ final class SnsTest {
 
     @Test
     void withoutARegionNothingIsSent() throws InterruptedException {
-        Delivery delivery =
+        SendResult delivery =
                 Fixtures.read(
                                 new SnsKind(),
                                 Map.of(),

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.Timeout;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.time.Duration;
 import java.util.Map;
@@ -55,10 +55,10 @@ final class TelegramTest {
                                 429,
                                 "{\"ok\":false,\"description\":\"slow\","
                                         + "\"parameters\":{\"retry_after\":5}}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
-            assertThat(((TryLater) delivery).pause()).isEqualTo(Duration.ofSeconds(5));
+            assertThat(((Retryable) delivery).pause()).isEqualTo(Duration.ofSeconds(5));
         }
     }
 
@@ -105,7 +105,7 @@ final class TelegramTest {
                                     + sink.url()
                                     + "', bot_token: secret, chat_id: 1, timeout: 70ms}");
             assertThat(
-                            ((TryLater) notifier.send(SendRequest.first(Fixtures.group(1, "x"))))
+                            ((Retryable) notifier.send(SendRequest.first(Fixtures.group(1, "x"))))
                                     .cause())
                     .contains("timed out");
         }

@@ -14,10 +14,10 @@ import tocsin.http.Secret;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Ticket;
 import tocsin.receipt.Urgency;
@@ -50,7 +50,7 @@ final class TwilioTest {
     @Test
     void aCallSpeaksItsAlerts() throws Exception {
         try (var sink = new Sink(QUEUED)) {
-            Delivery result =
+            SendResult result =
                     notifier(sink, "")
                             .send(
                                     SendRequest.first(
@@ -61,7 +61,7 @@ final class TwilioTest {
 
             assertThat(result)
                     .isEqualTo(
-                            new Delivery.Delivered(Map.of(), "queued as CA1")
+                            new SendResult.Delivered(Map.of(), "queued as CA1")
                                     .withTicket(new Ticket("CA1", "")));
             assertThat(sink.request().target()).isEqualTo("/2010-04-01/Accounts/AC1/Calls.json");
             assertThat(sink.request().header("Authorization")).isEqualTo("Basic QUMxOnNlY3JldA==");

@@ -8,10 +8,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Refused;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Refused;
 
 import java.util.List;
 import java.util.Map;
@@ -102,7 +102,7 @@ final class WebhookTest {
 
     @Test
     void anEmptyUrlIsRefused() throws InterruptedException {
-        Delivery delivery =
+        SendResult delivery =
                 Fixtures.read(new WebhookKind(), Map.of(), "{url: '<secret>'}")
                         .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
         assertThat(delivery).isInstanceOf(Refused.class);

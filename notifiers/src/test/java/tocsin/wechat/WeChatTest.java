@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.Json;
-import tocsin.notify.Delivery;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
 import tocsin.notify.Notifier;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 
 import java.util.Map;
 
@@ -61,7 +61,7 @@ final class WeChatTest {
             assertThat(
                             notifier.send(
                                     SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
-                    .isInstanceOf(TryLater.class);
+                    .isInstanceOf(Retryable.class);
             assertThat(
                             notifier.send(
                                     SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
@@ -73,7 +73,7 @@ final class WeChatTest {
     @Test
     void aWrongSecretIsFinal() throws InterruptedException {
         try (var sink = new Sink(Sink.json(200, "{\"errcode\":40001}"))) {
-            Delivery delivery =
+            SendResult delivery =
                     notifier(sink.url())
                             .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
             assertThat(((Refused) delivery).cause())

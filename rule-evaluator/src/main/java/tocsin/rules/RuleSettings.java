@@ -45,7 +45,7 @@ public record RuleSettings(
     /// Scheduling settings.
     ///
     /// @param downtime how missed evaluations are treated
-    /// @param mostCaughtUp how many evaluations of a group are caught up or rewound; older ones are
+    /// @param maxCatchUp how many evaluations of a group are caught up or rewound; older ones are
     ///   skipped
     /// @param concurrency how many rules may run in addition to one for each group
     /// @param inputWait how long a group waits for the groups that record its input
@@ -55,7 +55,7 @@ public record RuleSettings(
     /// @param maxSettle the longest that an evaluation waits after its time for whole scrapes
     public record Operation(
             Downtime downtime,
-            int mostCaughtUp,
+            int maxCatchUp,
             int concurrency,
             Duration inputWait,
             Restoration restoration,
@@ -64,14 +64,14 @@ public record RuleSettings(
         /// Settings with the default cap on the settle time.
         public Operation(
                 Downtime downtime,
-                int mostCaughtUp,
+                int maxCatchUp,
                 int concurrency,
                 Duration inputWait,
                 Restoration restoration,
                 Optional<Duration> lateDataTolerance) {
             this(
                     downtime,
-                    mostCaughtUp,
+                    maxCatchUp,
                     concurrency,
                     inputWait,
                     restoration,
@@ -82,11 +82,11 @@ public record RuleSettings(
         /// Settings with the default tolerance for late data.
         public Operation(
                 Downtime downtime,
-                int mostCaughtUp,
+                int maxCatchUp,
                 int concurrency,
                 Duration inputWait,
                 Restoration restoration) {
-            this(downtime, mostCaughtUp, concurrency, inputWait, restoration, Optional.empty());
+            this(downtime, maxCatchUp, concurrency, inputWait, restoration, Optional.empty());
         }
 
         /// The defaults catch up four hours of one-minute evaluations, with Prometheus's
@@ -98,7 +98,7 @@ public record RuleSettings(
         public Operation with(Restoration other) {
             return new Operation(
                     downtime,
-                    mostCaughtUp,
+                    maxCatchUp,
                     concurrency,
                     inputWait,
                     other,

@@ -5,7 +5,7 @@ import tocsin.labels.Matcher;
 import tocsin.promql.DamageAwareSelector;
 import tocsin.promql.DamageAwareSelector.DamagedSeries;
 import tocsin.promql.source.ArrivalListener;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
@@ -162,7 +162,8 @@ final class PushedStore implements SeriesSource {
             private Selection selection = Selection.EMPTY;
 
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience) {
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck) {
                 if (seen != series.size()) {
                     seen = series.size();
                     selection =

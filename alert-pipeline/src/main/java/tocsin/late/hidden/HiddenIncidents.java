@@ -56,12 +56,12 @@ public final class HiddenIncidents {
     private static final Skip NOTIFIED =
             new Skip(Cause.MUTE_TIME, List.of("notified"), "it was notified as it began");
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final DeliveryProgress progress;
     private final Supplier<PastMuting> past;
 
     /// Dependencies.
-    public record Parts(
+    public record Dependencies(
             EventLoop loop,
             Peers peers,
             BacklogTable table,
@@ -74,8 +74,9 @@ public final class HiddenIncidents {
             Notifications notifications,
             Supplier<BacklogRouting> routing) {}
 
-    public HiddenIncidents(Parts parts, DeliveryProgress progress, Supplier<PastMuting> past) {
-        this.parts = parts;
+    public HiddenIncidents(
+            Dependencies dependencies, DeliveryProgress progress, Supplier<PastMuting> past) {
+        this.dependencies = dependencies;
         this.progress = progress;
         this.past = past;
     }
@@ -85,10 +86,10 @@ public final class HiddenIncidents {
     /// down, is on record for too long.
     public void ends(Alert ended) {
         if (takesPartInInhibition(ended)) {
-            expiryOf(ended).ifPresent(expiry -> parts.holds().skip(ended, expiry));
+            expiryOf(ended).ifPresent(expiry -> dependencies.holds().skip(ended, expiry));
         }
         firedSoFar(ended)
-                .filter(_ -> parts.holds().isSource(ended.labels()))
+                .filter(_ -> dependencies.holds().isSource(ended.labels()))
                 .filter(_ -> EndTimes.isLate(ended))
                 .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
                 .map(source ->
@@ -97,19 +98,22 @@ public final class HiddenIncidents {
                                 Instants.later(source.start(), ended.endsAt()),
                                 source.end()))
                 .ifPresent(excess ->
-                        parts.holds().withoutGaps(excess).forEach(parts.rechecks()::doubt));
+                        dependencies
+                                .holds()
+                                .withoutGaps(excess)
+                                .forEach(dependencies.rechecks()::doubt));
     }
 
     /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on
     /// record beyond the time at which its rule reports that end.
     private Optional<Instant> expiryOf(Alert ended) {
         Stream<Period> stored =
-                Optional.ofNullable(parts.alerts().get(ended.fingerprint()))
-                        .filter(each -> each.isExpired(parts.loop().now()))
+                Optional.ofNullable(dependencies.alerts().get(ended.fingerprint()))
+                        .filter(each -> each.isExpired(dependencies.loop().now()))
                         .map(Period::of)
                         .stream();
         Stream<Period> recorded =
-                parts.unnotified().of(ended.fingerprint()).sent().stream()
+                dependencies.unnotified().of(ended.fingerprint()).sent().stream()
                         .map(Occurrence::time)
                         .filter(time -> time.end().isAfter(ended.updatedAt()));
         return Stream.concat(stored, recorded)
@@ -123,19 +127,19 @@ public final class HiddenIncidents {
     public void resolved(Alert ended, boolean fromRule) {
         Optional<Alert> open = storedOpen(ended);
         if (open.isPresent() && !EndTimes.isLate(ended)) {
-            parts.rechecks().postpone(ended.fingerprint());
+            dependencies.rechecks().postpone(ended.fingerprint());
         }
         if (EndTimes.isLate(ended) && open.isPresent() && mayLoseResolution(ended)) {
-            parts.rechecks().judge(ended.fingerprint(), ended.endsAt());
+            dependencies.rechecks().judge(ended.fingerprint(), ended.endsAt());
         }
         if (open.filter(stored -> stored.startsAt().isBefore(ended.endsAt())).isEmpty()) {
             return;
         }
         // A late end may rest on part of a backlog, and a rewind may join the next incident to it.
-        if ((fromRule && EndTimes.isLate(ended)) || parts.holds().isSource(ended.labels())) {
-            parts.unnotified().keep(ended, routesThatLack(ended));
+        if ((fromRule && EndTimes.isLate(ended)) || dependencies.holds().isSource(ended.labels())) {
+            dependencies.unnotified().keep(ended, routesThatLack(ended));
         } else {
-            parts.unnotified().add(ended, routesThatLack(ended));
+            dependencies.unnotified().add(ended, routesThatLack(ended));
         }
     }
 
@@ -144,7 +148,7 @@ public final class HiddenIncidents {
     private boolean mayLoseResolution(Alert ended) {
         return routes(ended).stream().anyMatch(route -> !mutedKeys(ended, route).isEmpty())
                 || (Period.of(ended).isWithdrawn()
-                        && parts.routing().get().canBeInhibited(ended)
+                        && dependencies.routing().get().canBeInhibited(ended)
                         && progress.isOpen(ended));
     }
 
@@ -152,8 +156,8 @@ public final class HiddenIncidents {
     /// it happened, and only the record shows that the log may have forgotten it since.
     public void expired(Alert ended) {
         if (takesPartInInhibition(ended)
-                && !parts.unnotified().of(ended.fingerprint()).covers(Period.of(ended))) {
-            parts.unnotified().keep(ended, routesThatLack(ended));
+                && !dependencies.unnotified().of(ended.fingerprint()).covers(Period.of(ended))) {
+            dependencies.unnotified().keep(ended, routesThatLack(ended));
         }
     }
 
@@ -161,9 +165,9 @@ public final class HiddenIncidents {
     /// an alert ended has it as firing, so its route has got that incident after all.
     public void logged(LogKey key, LogEntry entry) {
         for (Fingerprint id : entry.firing()) {
-            Alert ended = parts.alerts().get(id);
+            Alert ended = dependencies.alerts().get(id);
             if (ended != null
-                    && ended.isResolved(parts.loop().now())
+                    && ended.isResolved(dependencies.loop().now())
                     && entry.at().isAfter(ended.startsAt())) {
                 notifiedAt(ended, key::equals);
             }
@@ -172,13 +176,14 @@ public final class HiddenIncidents {
 
     private void notifiedAt(Alert ended, Predicate<LogKey> integrations) {
         routes(ended).stream()
-                .filter(route -> parts.routing().get().keys(route, ended).anyMatch(integrations))
-                .forEach(route -> parts.unnotified().notified(ended, route.id()));
+                .filter(route ->
+                        dependencies.routing().get().keys(route, ended).anyMatch(integrations))
+                .forEach(route -> dependencies.unnotified().notified(ended, route.id()));
     }
 
     public boolean takesPartInInhibition(Alert alert) {
-        return parts.routing().get().canBeInhibited(alert)
-                || parts.holds().isSource(alert.labels());
+        return dependencies.routing().get().canBeInhibited(alert)
+                || dependencies.holds().isSource(alert.labels());
     }
 
     private Set<String> routesThatLack(Alert ended) {
@@ -189,12 +194,12 @@ public final class HiddenIncidents {
     }
 
     private boolean lacks(Alert ended, Route route) {
-        BacklogRouting routing = parts.routing().get();
-        return routing.firstKeys(route, ended, parts.loop().now()).findAny().isPresent()
+        BacklogRouting routing = dependencies.routing().get();
+        return routing.firstKeys(route, ended, dependencies.loop().now()).findAny().isPresent()
                 && routing.keys(route, ended)
                         .noneMatch(key ->
                                 progress.hasGot(key, ended)
-                                        || parts.mutedResolutions().hasGot(key, ended));
+                                        || dependencies.mutedResolutions().hasGot(key, ended));
     }
 
     /// Applies the incidents of one alert that a rewind has found, oldest first.
@@ -202,36 +207,42 @@ public final class HiddenIncidents {
     /// @param ended its occurrences that have been resolved, if it is a source
     public void rewound(List<Alert> incidents, List<Lifetime> ended) {
         Alert last = incidents.getLast();
-        parts.unnotified()
+        dependencies
+                .unnotified()
                 .correct(incidents)
-                .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
-        parts.holds()
+                .ifPresent(from -> dependencies.rechecks().judge(last.fingerprint(), from));
+        dependencies
+                .holds()
                 .firstWrongGap(incidents)
-                .ifPresent(from -> parts.rechecks().judge(last.fingerprint(), from));
+                .ifPresent(from -> dependencies.rechecks().judge(last.fingerprint(), from));
         Optional<Lifetime> open =
                 firedSoFar(last).map(stored -> sinceExtraPages(stored, incidents));
         List<Lifetime> known = Stream.concat(ended.stream(), open.stream()).toList();
-        List<Lifetime> inhibiting = parts.holds().isSource(last.labels()) ? known : List.of();
+        List<Lifetime> inhibiting =
+                dependencies.holds().isSource(last.labels()) ? known : List.of();
         var before = new LinkedHashSet<>(withoutGaps(inhibiting));
-        parts.holds()
+        dependencies
+                .holds()
                 .correct(
                         open.map(Lifetime::start).orElse(last.startsAt()),
                         known.stream().map(Lifetime::end).reduce(Instant.MIN, Instants::later),
                         incidents);
         withoutGaps(inhibiting).forEach(before::remove);
-        before.forEach(parts.rechecks()::doubt);
+        before.forEach(dependencies.rechecks()::doubt);
     }
 
     /// Checks all resolutions that this member knows to be muted. After a partition, its peers may
     /// not know of one, nor of the time in which its source fired.
     public void reopenMuted() {
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         List<Alert> ended =
-                parts.mutedResolutions()
+                dependencies
+                        .mutedResolutions()
                         .alerts()
-                        .flatMap(id -> Stream.ofNullable(parts.alerts().get(id)))
+                        .flatMap(id -> Stream.ofNullable(dependencies.alerts().get(id)))
                         .filter(each ->
-                                each.isResolved(now) && parts.routing().get().canBeInhibited(each))
+                                each.isResolved(now)
+                                        && dependencies.routing().get().canBeInhibited(each))
                         .toList();
         if (!ended.isEmpty()) {
             reopen(ended, past.get());
@@ -250,15 +261,16 @@ public final class HiddenIncidents {
 
     private List<Lifetime> withoutGaps(List<Lifetime> occurrences) {
         return occurrences.stream()
-                .flatMap(each -> parts.holds().withoutGaps(each).stream())
+                .flatMap(each -> dependencies.holds().withoutGaps(each).stream())
                 .toList();
     }
 
     /// The stored version of an alert, if it is open and no missed incident.
     private Optional<Alert> storedOpen(Alert alert) {
-        return Optional.ofNullable(parts.alerts().get(alert.fingerprint()))
+        return Optional.ofNullable(dependencies.alerts().get(alert.fingerprint()))
                 .filter(stored ->
-                        !stored.isResolved(parts.loop().now()) && !parts.table().isMissed(stored));
+                        !stored.isResolved(dependencies.loop().now())
+                                && !dependencies.table().isMissed(stored));
     }
 
     /// How long the stored version of an alert has been firing, if it is open.
@@ -268,7 +280,7 @@ public final class HiddenIncidents {
 
     /// Ends an open alert now, or where its hold began. A peer's clock may be ahead.
     private Alert soFar(Alert open) {
-        Instant end = parts.holds().endOf(open).orElse(parts.loop().now());
+        Instant end = dependencies.holds().endOf(open).orElse(dependencies.loop().now());
         return open.endingAt(Instants.later(end, open.startsAt()));
     }
 
@@ -279,9 +291,9 @@ public final class HiddenIncidents {
                 truth.inhibitedBy(due.values().stream().flatMap(Recheck::doubts).toList());
 
         var stored = new ArrayList<Alert>();
-        parts.alerts().forEach(each -> stored.add(each.alert()));
+        dependencies.alerts().forEach(each -> stored.add(each.alert()));
 
-        Instant now = parts.loop().now();
+        Instant now = dependencies.loop().now();
         List<Alert> ended =
                 stored.stream()
                         .filter(each -> each.isResolved(now))
@@ -297,7 +309,7 @@ public final class HiddenIncidents {
         // The store has another incident of an alert until its earlier ones are done.
         due.forEach((id, entry) -> {
             if (entry.judgesIncidents() && isQueued(id)) {
-                parts.rechecks().judge(id, entry.from());
+                dependencies.rechecks().judge(id, entry.from());
             }
         });
         for (Alert alert : stored) {
@@ -314,21 +326,21 @@ public final class HiddenIncidents {
             }
             // A skip would mute a reopened resolution again.
             if (isQueued(id) || reopened.contains(id)) {
-                parts.rechecks().judge(id, suspects.getFirst().time().start());
-            } else if (!alert.isResolved(now) || parts.table().hasRoom(alert)) {
+                dependencies.rechecks().judge(id, suspects.getFirst().time().start());
+            } else if (!alert.isResolved(now) || dependencies.table().hasRoom(alert)) {
                 judge(alert, suspects, truth);
             }
         }
     }
 
     private boolean isQueued(Fingerprint alert) {
-        return !parts.table().pending(alert).isEmpty();
+        return !dependencies.table().pending(alert).isEmpty();
     }
 
     /// The selected incidents of a stored alert that some route has not got, oldest first.
     private List<Occurrence> unnotified(Alert stored, Predicate<Period> selected) {
-        Occurrences known = parts.unnotified().of(stored.fingerprint());
-        if (!stored.isResolved(parts.loop().now())) {
+        Occurrences known = dependencies.unnotified().of(stored.fingerprint());
+        if (!stored.isResolved(dependencies.loop().now())) {
             Alert soFar = soFar(stored);
             if (selected.test(Period.of(soFar))) {
                 known = known.with(new Occurrence(Period.of(soFar), routesThatLack(soFar)));
@@ -343,7 +355,7 @@ public final class HiddenIncidents {
     /// An alert would not have been notified between the incidents that a hold has joined.
     private Stream<Occurrence> withoutGaps(Alert alert, Occurrence joined) {
         var whole = new Lifetime(alert.labels(), joined.time().start(), joined.time().end());
-        return parts.holds().withoutGaps(whole).stream()
+        return dependencies.holds().withoutGaps(whole).stream()
                 .map(part -> new Occurrence(part.time(), joined.unnotified()));
     }
 
@@ -369,10 +381,10 @@ public final class HiddenIncidents {
                 continue;
             }
             // A route that had only its beginning lacks the rest, which may prove a new incident.
-            parts.unnotified().add(incident, skips.keySet());
-            if (stored.isResolved(parts.loop().now())) {
+            dependencies.unnotified().add(incident, skips.keySet());
+            if (stored.isResolved(dependencies.loop().now())) {
                 queue(stored, each.time(), skips);
-                parts.rechecks().judge(stored.fingerprint(), each.time().end());
+                dependencies.rechecks().judge(stored.fingerprint(), each.time().end());
                 return;
             }
             progress.unawareRoutes(stored).stream()
@@ -380,7 +392,7 @@ public final class HiddenIncidents {
                     .forEach(due::add);
         }
         if (!due.isEmpty()) {
-            parts.exemptions().grant(stored, List.copyOf(due));
+            dependencies.exemptions().grant(stored, List.copyOf(due));
         }
     }
 
@@ -389,19 +401,20 @@ public final class HiddenIncidents {
     private void queue(Alert stored, Period time, Map<String, Skip> skips) {
         Alert incident = withTimes(stored, time);
         // An entry that is done stays so, and a millisecond more gives the incident another.
-        while (parts.table().of(incident).isPresent()) {
+        while (dependencies.table().of(incident).isPresent()) {
             incident =
                     withTimes(stored, new Period(incident.startsAt().minusMillis(1), time.end()));
         }
         boolean isStored = stored.startsAt().isBefore(time.end());
         var _ =
-                parts.table()
+                dependencies
+                        .table()
                         .put(
                                 new BacklogEntry(
                                         incident,
                                         isStored ? Phase.FIRING : Phase.WAITING,
                                         incident.updatedAt(),
-                                        parts.peers().self(),
+                                        dependencies.peers().self(),
                                         skips));
     }
 
@@ -411,7 +424,7 @@ public final class HiddenIncidents {
                 stored.annotations(),
                 time.start(),
                 time.end(),
-                Instants.later(parts.loop().now(), time.end()),
+                Instants.later(dependencies.loop().now(), time.end()),
                 stored.generatorUrl(),
                 false);
     }
@@ -442,7 +455,7 @@ public final class HiddenIncidents {
                 exempt(alert, unmuted);
             }
         }
-        NotificationLog log = parts.notifications().log();
+        NotificationLog log = dependencies.notifications().log();
         due.forEach((target, alerts) ->
                 log.doubt(
                         target.key(),
@@ -454,26 +467,28 @@ public final class HiddenIncidents {
 
     /// The integrations of a route that have an alert as firing, and await no resolution.
     private List<LogKey> mutedKeys(Alert alert, Route route) {
-        return parts.routing()
+        return dependencies
+                .routing()
                 .get()
                 .keys(route, alert)
-                .filter(key -> parts.mutedResolutions().contains(key, alert.fingerprint()))
+                .filter(key -> dependencies.mutedResolutions().contains(key, alert.fingerprint()))
                 .toList();
     }
 
     /// Lets a resolution pass what mutes its alert now, or did when its incident was judged.
     private void exempt(Alert ended, Set<String> routes) {
-        parts.exemptions().grant(ended, List.copyOf(routes));
-        parts.table()
+        dependencies.exemptions().grant(ended, List.copyOf(routes));
+        dependencies
+                .table()
                 .missed(ended)
                 .ifPresent(entry -> {
                     var skips = new HashMap<>(entry.skips());
                     skips.keySet().removeAll(routes);
-                    var _ = parts.table().put(entry.skipping(skips));
+                    var _ = dependencies.table().put(entry.skipping(skips));
                 });
     }
 
     private List<Route> routes(Alert alert) {
-        return parts.routing().get().routes(alert);
+        return dependencies.routing().get().routes(alert);
     }
 }

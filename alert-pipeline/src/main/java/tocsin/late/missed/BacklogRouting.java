@@ -6,7 +6,7 @@ import tocsin.nflog.LogKey;
 import tocsin.notify.Muting.MuteStage;
 import tocsin.notify.Receiver;
 import tocsin.oncall.Page;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.routing.Route;
 
 import java.time.Instant;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 public record BacklogRouting(
         Route tree,
         List<Receiver> receivers,
-        Reach reach,
+        ReceiverGraph reach,
         List<InhibitRule> inhibitRules,
         List<MuteStage> timeIntervals,
         BiFunction<Route, Alert, String> groupKeys) {

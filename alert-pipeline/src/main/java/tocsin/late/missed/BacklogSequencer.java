@@ -46,7 +46,7 @@ import java.util.stream.Collectors;
 public final class BacklogSequencer {
     private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
 
-    private final Parts parts;
+    private final Dependencies dependencies;
     private final BacklogTable table;
     private final DeliveryProgress progress;
     private final Map<Fingerprint, Observation> observed = new HashMap<>();
@@ -61,7 +61,7 @@ public final class BacklogSequencer {
     /// Dependencies.
     ///
     /// @param unnotified records an incident with the IDs of the routes that do not get it
-    public record Parts(
+    public record Dependencies(
             EventLoop loop,
             Peers peers,
             BacklogTable table,
@@ -80,11 +80,11 @@ public final class BacklogSequencer {
         boolean replace(Alert alert, String origin);
     }
 
-    public BacklogSequencer(Parts parts, DeliveryProgress progress) {
-        this.parts = parts;
-        this.table = parts.table();
+    public BacklogSequencer(Dependencies dependencies, DeliveryProgress progress) {
+        this.dependencies = dependencies;
+        this.table = dependencies.table();
         this.progress = progress;
-        this.startedAt = parts.loop().now();
+        this.startedAt = dependencies.loop().now();
         table.watch(entry -> {
             if (table.pending(entry.key().alert()).isEmpty()) {
                 observed.remove(entry.key().alert());
@@ -97,7 +97,7 @@ public final class BacklogSequencer {
         List<BacklogEntry> entries = table.pending(alert);
         BacklogEntry first = entries.getFirst();
         Duration waited = waited(first);
-        if (!first.owner().equals(parts.peers().self())) {
+        if (!first.owner().equals(dependencies.peers().self())) {
             takeOver(first, waited);
         } else if (isOverdue(entries.getLast())) {
             entries.subList(0, entries.size() - 1).forEach(this::overtake);
@@ -115,7 +115,7 @@ public final class BacklogSequencer {
 
     private Duration waited(BacklogEntry first) {
         var situation = new Situation(first.key(), first.phase(), first.owner(), hasOwner(first));
-        long now = parts.loop().monotonicNanos();
+        long now = dependencies.loop().monotonicNanos();
         Observation seen =
                 observed.merge(
                         first.key().alert(),
@@ -125,12 +125,14 @@ public final class BacklogSequencer {
     }
 
     private boolean hasOwner(BacklogEntry entry) {
-        return parts.peers().live().contains(entry.owner());
+        return dependencies.peers().live().contains(entry.owner());
     }
 
     private void takeOver(BacklogEntry entry, Duration waited) {
-        String self = parts.peers().self();
-        int rank = RendezvousHash.rank(parts.peers().live(), self, entry.key().alert().toString());
+        String self = dependencies.peers().self();
+        int rank =
+                RendezvousHash.rank(
+                        dependencies.peers().live(), self, entry.key().alert().toString());
         Duration turn = TIMING.takeover().multipliedBy(rank + 1L);
         if (waited.compareTo(hasOwner(entry) ? turn.plus(TIMING.stalled()) : turn) >= 0) {
             var _ = table.put(entry.ownedBy(self));
@@ -145,7 +147,7 @@ public final class BacklogSequencer {
     private boolean isReady(BacklogEntry entry, Duration waited) {
         Alert alert = entry.alert();
         if (entry.isMissed()
-                && parts.routing().get().canBeInhibited(alert)
+                && dependencies.routing().get().canBeInhibited(alert)
                 && !hasPassed(later(entry.since(), startedAt), TIMING.sourceWait())) {
             return false;
         }
@@ -155,7 +157,7 @@ public final class BacklogSequencer {
     }
 
     private void judge(BacklogEntry waiting, PastMuting past) {
-        List<Route> routes = parts.routing().get().routes(waiting.alert());
+        List<Route> routes = dependencies.routing().get().routes(waiting.alert());
         Map<String, Skip> skips = new HashMap<>(past.skips(waiting.alert(), routes));
         skips.putAll(waiting.skips());
         Optional<Alert> stored = stored(waiting);
@@ -165,7 +167,7 @@ public final class BacklogSequencer {
         open.forEach(skips::remove);
         boolean hasEnded = same.filter(BacklogSequencer::isResolvedBySender).isPresent();
         if (!hasEnded) {
-            parts.unnotified().accept(waiting.alert(), skips.keySet());
+            dependencies.unnotified().accept(waiting.alert(), skips.keySet());
         }
         if (hasEnded || (!open.isEmpty() && open.size() + skips.size() == routes.size())) {
             // It was notified as it began, so only its end can be missing. The entry stays firing,
@@ -207,7 +209,9 @@ public final class BacklogSequencer {
                         skips.stream().map(Skip::text).distinct().collect(Collectors.joining("; ")),
                         incident.origin());
         table.count(Outcome.SKIPPED);
-        parts.recorder().add(Event.of(now(), Event.Kind.HELD, incident.alert().labels(), detail));
+        dependencies
+                .recorder()
+                .add(Event.of(now(), Event.Kind.HELD, incident.alert().labels(), detail));
     }
 
     /// Moves a firing alert behind the missed incidents, unless it has been notified.
@@ -218,7 +222,7 @@ public final class BacklogSequencer {
                 || !table.hasRoom(current)) {
             return false;
         }
-        var _ = table.put(BacklogEntry.waiting(current, now(), parts.peers().self()));
+        var _ = table.put(BacklogEntry.waiting(current, now(), dependencies.peers().self()));
         return true;
     }
 
@@ -293,7 +297,9 @@ public final class BacklogSequencer {
     private void release(BacklogEntry held) {
         Alert alert = held.alert();
         Alert firing = isFiring(alert) ? alert : alert.endingAt(now().plus(TIMING.expiry()));
-        parts.writer().replace(firing.heardAt(now()), "after the earlier incidents of a backlog");
+        dependencies
+                .writer()
+                .replace(firing.heardAt(now()), "after the earlier incidents of a backlog");
         finish(held);
     }
 
@@ -304,7 +310,7 @@ public final class BacklogSequencer {
 
     private void withhold(BacklogEntry incident, Outcome outcome, String reason) {
         table.count(outcome);
-        parts.recorder().add(withheld(incident, reason, now()));
+        dependencies.recorder().add(withheld(incident, reason, now()));
     }
 
     /// The history's record of an incident that gets no notifications of its own.
@@ -319,7 +325,7 @@ public final class BacklogSequencer {
     }
 
     private boolean store(BacklogEntry incident, Alert version) {
-        return parts.writer().replace(version.heardAt(now()), incident.origin());
+        return dependencies.writer().replace(version.heardAt(now()), incident.origin());
     }
 
     private void finish(BacklogEntry entry) {
@@ -327,7 +333,7 @@ public final class BacklogSequencer {
     }
 
     private Optional<Alert> stored(BacklogEntry entry) {
-        return Optional.ofNullable(parts.alerts().get(entry.key().alert()));
+        return Optional.ofNullable(dependencies.alerts().get(entry.key().alert()));
     }
 
     private boolean isFiring(Alert alert) {
@@ -347,6 +353,6 @@ public final class BacklogSequencer {
     }
 
     private Instant now() {
-        return parts.loop().now();
+        return dependencies.loop().now();
     }
 }

@@ -5,7 +5,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Notifications;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 import tocsin.routing.Route;
 
 import java.time.Instant;
@@ -105,14 +105,17 @@ public record DeliveryProgress(
                 || isQueuedAsFiring(key, alert);
     }
 
-    private Optional<Letter> queued(LogKey key) {
-        return notifications.letters().open(key).filter(each -> each.state() != Letter.State.DEAD);
+    private Optional<OutboxEntry> queued(LogKey key) {
+        return notifications
+                .outboxEntries()
+                .open(key)
+                .filter(each -> each.state() != OutboxEntry.State.DEAD);
     }
 
     private boolean isFailing(LogKey key) {
         Instant latest = loop.now().minus(BacklogTiming.DEFAULT.failingTimeout());
         return notifications
-                .letters()
+                .outboxEntries()
                 .open(key)
                 .filter(entry -> entry.attempts() > 0 && entry.since().isBefore(latest))
                 .isPresent();

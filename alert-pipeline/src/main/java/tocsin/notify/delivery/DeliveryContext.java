@@ -4,7 +4,7 @@ import tocsin.cluster.ClusterTiming;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 
 import java.time.Duration;
 
@@ -20,7 +20,7 @@ public interface DeliveryContext {
     ClusterTiming timing();
 
     /// The receiver's delivery policy.
-    Terms policy();
+    DeliveryPolicy policy();
 
     /// Whether the integration receives resolved alerts.
     boolean sendResolved();

@@ -4,7 +4,7 @@ import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
 import tocsin.duration.Instants;
 import tocsin.labels.Labels;
-import tocsin.oncall.Notices;
+import tocsin.oncall.BuiltInAlerts;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
@@ -30,18 +30,18 @@ public final class AlarmOutlet {
 
     private static final String DESCRIPTION = "description";
 
-    private final ProblemMonitor.Parts parts;
+    private final ProblemMonitor.Dependencies parts;
     private final Supplier<ProblemMonitor.Config> config;
 
     /// The last version of each alarm that a detector times itself.
     private final Map<Labels, Alert> timed = new ConcurrentHashMap<>();
 
-    public AlarmOutlet(ProblemMonitor.Parts parts, Supplier<ProblemMonitor.Config> config) {
+    public AlarmOutlet(ProblemMonitor.Dependencies parts, Supplier<ProblemMonitor.Config> config) {
         this.parts = parts;
         this.config = config;
     }
 
-    ProblemMonitor.Parts parts() {
+    ProblemMonitor.Dependencies parts() {
         return parts;
     }
 
@@ -128,7 +128,7 @@ public final class AlarmOutlet {
                 false);
     }
 
-    private Notices notices(ProblemKind kind) {
+    private BuiltInAlerts notices(ProblemKind kind) {
         return parts.host().notices(link(kind));
     }
 

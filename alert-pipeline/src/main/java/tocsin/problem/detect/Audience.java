@@ -1,7 +1,7 @@
 package tocsin.problem.detect;
 
-import tocsin.oncall.Reach;
-import tocsin.outbox.Place;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.IntegrationId;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 ///
 /// @param broken the integrations that are known to fail
 /// @param exhausted the receivers whose steps and fallbacks have all failed
-public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
+public record Audience(ReceiverGraph reach, Set<IntegrationId> broken, Set<String> exhausted) {
     private static final String WEBHOOK = "webhook";
     private static final Set<String> PAGERS =
             Set.of("pagerduty", "opsgenie", "victorops", "incidentio", "pushover", "twilio", "sns");
@@ -37,10 +37,11 @@ public record Audience(Reach reach, Set<Place> broken, Set<String> exhausted) {
     }
 
     /// The integrations of a receiver.
-    public static List<Place> places(Reach reach, String receiver) {
+    public static List<IntegrationId> places(ReceiverGraph reach, String receiver) {
         var counts = new HashMap<String, Integer>();
         return reach.integrations(receiver).stream()
-                .map(type -> new Place(receiver, type, counts.merge(type, 1, Integer::sum) - 1))
+                .map(type ->
+                        new IntegrationId(receiver, type, counts.merge(type, 1, Integer::sum) - 1))
                 .toList();
     }
 

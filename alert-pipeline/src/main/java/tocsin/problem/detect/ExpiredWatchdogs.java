@@ -33,7 +33,7 @@ final class ExpiredWatchdogs implements Detector {
     /// A restart with other external labels is over within this time.
     private static final Duration RESTART = Duration.ofMinutes(15);
 
-    private final ProblemMonitor.Parts parts;
+    private final ProblemMonitor.Dependencies dependencies;
     private final Supplier<ProblemMonitor.Config> config;
 
     /// When each was first posted, if this member saw that. A script may backdate its one alert.
@@ -41,8 +41,9 @@ final class ExpiredWatchdogs implements Detector {
 
     private List<Labels> labels = List.of();
 
-    ExpiredWatchdogs(ProblemMonitor.Parts parts, Supplier<ProblemMonitor.Config> config) {
-        this.parts = parts;
+    ExpiredWatchdogs(
+            ProblemMonitor.Dependencies dependencies, Supplier<ProblemMonitor.Config> config) {
+        this.dependencies = dependencies;
         this.config = config;
     }
 
@@ -54,7 +55,7 @@ final class ExpiredWatchdogs implements Detector {
     @Override
     public List<Problem> find(Instant now) {
         List<Alert> all =
-                parts.pipeline().views().candidates(List.of(AlarmLabels.WATCHDOG)).stream()
+                dependencies.pipeline().views().candidates(List.of(AlarmLabels.WATCHDOG)).stream()
                         .filter(alert -> AlarmLabels.WATCHDOG.matches(alert.labels()))
                         .toList();
         firstPosts =
@@ -70,12 +71,12 @@ final class ExpiredWatchdogs implements Detector {
         for (Absence absence : open()) {
             Alert last = lastOfPair.get(absence.subject());
             if (hasHeartbeat(absence.evidence()) || (last != null && !isGone(last, all, now))) {
-                parts.absences().end(absence);
+                dependencies.absences().end(absence);
             }
         }
         for (Alert alert : lastOfPair.values()) {
             if (isGone(alert, all, now) && wasRegular(alert) && isNews(alert, now)) {
-                parts.absences().add(absence(alert));
+                dependencies.absences().add(absence(alert));
             }
         }
         List<Absence> open = open();
@@ -89,19 +90,19 @@ final class ExpiredWatchdogs implements Detector {
         var reported =
                 DeadSenders.besides(
                                 ProblemKind.WATCHDOG_EXPIRED,
-                                parts.pipeline().views(),
+                                dependencies.pipeline().views(),
                                 config.get().teamLabel())
                         .unlessUnheard(this::reachesIntegration);
         return open.stream().map(absence -> problem(absence, reported, now)).toList();
     }
 
     private boolean reachesIntegration(Labels alarm) {
-        return parts.pipeline().config().route().match(alarm).stream()
-                .anyMatch(route -> !parts.host().reach().discards(route.receiver()));
+        return dependencies.pipeline().config().route().match(alarm).stream()
+                .anyMatch(route -> !dependencies.host().reach().discards(route.receiver()));
     }
 
     private List<Absence> open() {
-        return parts.absences().open(ProblemKind.WATCHDOG_EXPIRED);
+        return dependencies.absences().open(ProblemKind.WATCHDOG_EXPIRED);
     }
 
     /// The death of the only sender is news however long ago it was.
@@ -117,10 +118,10 @@ final class ExpiredWatchdogs implements Detector {
 
     /// The alerts of Tocsin's own rules count, because these may have replaced the sender's.
     private Instant lastHeardOfAnySender() {
-        return parts.pipeline().views().all().stream()
+        return dependencies.pipeline().views().all().stream()
                 .filter(alert ->
                         !AlarmLabels.isAlarm(alert.labels())
-                                && !alert.generatorUrl().equals(parts.externalUrl()))
+                                && !alert.generatorUrl().equals(dependencies.externalUrl()))
                 .map(Alert::updatedAt)
                 .max(Comparator.naturalOrder())
                 .orElse(Instant.EPOCH);
@@ -128,7 +129,7 @@ final class ExpiredWatchdogs implements Detector {
 
     private boolean isGone(Alert watchdog, List<Alert> all, Instant now) {
         return watchdog.isExpired(now)
-                && !parts.hasRaised(watchdog)
+                && !dependencies.hasRaised(watchdog)
                 && !hasHeartbeat(watchdog.labels())
                 && all.stream().noneMatch(other -> replaces(other, watchdog));
     }
@@ -190,8 +191,12 @@ final class ExpiredWatchdogs implements Detector {
     /// the `Watchdog` knows that its sender may stop.
     private Problem problem(Absence absence, DeadSenders reported, Instant now) {
         boolean needsAlarm =
-                parts.cluster().isInMajority()
-                        && parts.pipeline().silences().muting(absence.evidence(), now).isEmpty()
+                dependencies.cluster().isInMajority()
+                        && dependencies
+                                .pipeline()
+                                .silences()
+                                .muting(absence.evidence(), now)
+                                .isEmpty()
                         && !reported.includes(absence.subject(), absence.lastSeen());
         return absence.problem(
                 ProblemKind.WATCHDOG_EXPIRED,

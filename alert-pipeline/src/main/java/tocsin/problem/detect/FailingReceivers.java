@@ -2,13 +2,13 @@ package tocsin.problem.detect;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
+import tocsin.notify.SendResult;
 import tocsin.oncall.OnCallHost;
 import tocsin.outbox.Health;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.problem.AlarmLabels;
@@ -53,7 +53,7 @@ final class FailingReceivers implements Detector {
     private final Map<String, Instant> coveredAt = new HashMap<>();
 
     private int entries;
-    private Set<Place> broken = Set.of();
+    private Set<IntegrationId> broken = Set.of();
 
     /// @param lost the user's alerts that an outbox entry has not delivered
     private record Failure(State state, String reason, String cause, List<Alert> lost) {}
@@ -74,21 +74,21 @@ final class FailingReceivers implements Detector {
         Set<String> covered = paging.covered();
         covered.forEach(receiver -> coveredAt.put(receiver, now));
         coveredAt.values().removeIf(now.minus(Problem.RECENT.multipliedBy(2))::isAfter);
-        List<Letters.Entry> open = pipeline.notifications().letters().open();
+        List<Outbox.Entry> open = pipeline.notifications().outboxEntries().open();
         entries = open.size();
-        Map<Place, List<Letter>> byPlace =
+        Map<IntegrationId, List<OutboxEntry>> byPlace =
                 open.stream()
                         .filter(each -> !host.hasDeferredRecipients(each.key()))
                         .collect(
                                 Collectors.groupingBy(
-                                        each -> Place.of(each.key()),
+                                        each -> IntegrationId.of(each.key()),
                                         Collectors.mapping(
-                                                Letters.Entry::letter, Collectors.toList())));
+                                                Outbox.Entry::outboxEntry, Collectors.toList())));
         var found = new ArrayList<Problem>();
-        var failing = new HashSet<Place>();
+        var failing = new HashSet<IntegrationId>();
         for (Destination each : pipeline.notifications().destinations()) {
-            Place place = each.place();
-            List<Letter> own = byPlace.getOrDefault(place, List.of());
+            IntegrationId place = each.place();
+            List<OutboxEntry> own = byPlace.getOrDefault(place, List.of());
             List<Failure> failures = failures(place.receiver(), own, now);
             if (failures.stream().anyMatch(failure -> failure.state() == State.FIRING)
                     || own.stream().anyMatch(entry -> showsOutage(entry, now))) {
@@ -111,12 +111,12 @@ final class FailingReceivers implements Detector {
     }
 
     /// The integrations that failed at the last search, whether for an alert or for an alarm.
-    Set<Place> broken() {
+    Set<IntegrationId> broken() {
         return broken;
     }
 
-    private static boolean showsOutage(Letter entry, Instant now) {
-        if (entry.state() == Letter.State.DEAD) {
+    private static boolean showsOutage(OutboxEntry entry, Instant now) {
+        if (entry.state() == OutboxEntry.State.DEAD) {
             return entry.lastAt().plus(Problem.RECENT).isAfter(now);
         }
         return entry.attempts() > 0
@@ -124,19 +124,20 @@ final class FailingReceivers implements Detector {
                 && entry.since().plus(HICCUP).isBefore(now);
     }
 
-    private static boolean isRateLimited(Letter entry) {
-        return entry.reason().equals(Delivery.Reason.RATE_LIMITED.label());
+    private static boolean isRateLimited(OutboxEntry entry) {
+        return entry.reason().equals(SendResult.FailureReason.RATE_LIMITED.label());
     }
 
     /// An entry without an attempt counts while it waits behind one that is being retried.
-    private List<Failure> failures(String receiver, List<Letter> all, Instant now) {
-        Optional<Letter> retried =
+    private List<Failure> failures(String receiver, List<OutboxEntry> all, Instant now) {
+        Optional<OutboxEntry> retried =
                 all.stream()
-                        .filter(each -> each.attempts() > 0 && each.state() != Letter.State.DEAD)
-                        .max(Comparator.comparing(Letter::lastAt));
+                        .filter(each ->
+                                each.attempts() > 0 && each.state() != OutboxEntry.State.DEAD)
+                        .max(Comparator.comparing(OutboxEntry::lastAt));
         var failures = new ArrayList<Failure>();
-        for (Letter entry : all) {
-            Optional<Letter> attempt = entry.attempts() > 0 ? Optional.of(entry) : retried;
+        for (OutboxEntry entry : all) {
+            Optional<OutboxEntry> attempt = entry.attempts() > 0 ? Optional.of(entry) : retried;
             if (attempt.isPresent()) {
                 failures.add(
                         new Failure(
@@ -149,8 +150,8 @@ final class FailingReceivers implements Detector {
         return failures;
     }
 
-    private State state(String receiver, Letter entry, Letter attempt, Instant now) {
-        boolean isDead = attempt.state() == Letter.State.DEAD;
+    private State state(String receiver, OutboxEntry entry, OutboxEntry attempt, Instant now) {
+        boolean isDead = attempt.state() == OutboxEntry.State.DEAD;
         if ((!isDead && isRateLimited(attempt)) || !firedAfter(entry, now.minus(Problem.RECENT))) {
             return State.QUIET;
         }
@@ -170,13 +171,13 @@ final class FailingReceivers implements Detector {
 
     /// Whether an entry has an alert, other than an alarm, that still fired at a time. A very large
     /// one names none.
-    private boolean firedAfter(Letter entry, Instant time) {
+    private boolean firedAfter(OutboxEntry entry, Instant time) {
         return entry.firing().isEmpty()
                 ? entry.resolved().isEmpty() && entry.lastAt().isAfter(time)
                 : firingAfter(entry, time).findAny().isPresent();
     }
 
-    private Stream<Alert> firingAfter(Letter entry, Instant time) {
+    private Stream<Alert> firingAfter(OutboxEntry entry, Instant time) {
         return entry.firing().stream()
                 .flatMap(id -> pipeline.views().alert(id).stream())
                 .map(AlertView::alert)
@@ -189,7 +190,8 @@ final class FailingReceivers implements Detector {
     /// No alarm starts while all lost alerts are silenced, because the user knows of them.
     ///
     /// @param isCovered whether `TocsinPagingFailed` reports the receiver
-    private Problem problem(Place place, List<Failure> failures, boolean isCovered, Instant now) {
+    private Problem problem(
+            IntegrationId place, List<Failure> failures, boolean isCovered, Instant now) {
         Failure worst = Collections.max(failures, Comparator.comparing(Failure::state));
         List<Labels> lost =
                 failures.stream()
@@ -206,7 +208,7 @@ final class FailingReceivers implements Detector {
                 .losing(lost.stream());
     }
 
-    private Problem goesLast(Place place, Health.Failure failure) {
+    private Problem goesLast(IntegrationId place, Health.Failure failure) {
         return Problem.quiet(
                         ProblemKind.STEPPED_ASIDE,
                         "This member goes last for %s, because peers have delivered what it could not"
@@ -217,9 +219,9 @@ final class FailingReceivers implements Detector {
                 .ownedBy(host.reach().scopeOf(place.receiver()));
     }
 
-    private Problem problem(Place place, State state, String reason, String cause) {
+    private Problem problem(IntegrationId place, State state, String reason, String cause) {
         String advice =
-                reason.equals(Delivery.Reason.RATE_LIMITED.label())
+                reason.equals(SendResult.FailureReason.RATE_LIMITED.label())
                         ? "The provider is limiting the rate"
                         : "Check its address and credentials";
         return new Problem(

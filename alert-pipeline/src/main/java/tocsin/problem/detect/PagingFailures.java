@@ -9,7 +9,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.oncall.OnCallHost;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.Detector;
 import tocsin.problem.Problem;
@@ -78,7 +78,7 @@ final class PagingFailures implements Detector {
                 && !alert.name().equals(ProblemKind.PAGING_FAILED.alarmName());
     }
 
-    static Problem problem(String receiver, List<Alert> alerts, Reach reach) {
+    static Problem problem(String receiver, List<Alert> alerts, ReceiverGraph reach) {
         return new Problem(
                         ProblemKind.PAGING_FAILED,
                         Labels.of("receiver", receiver),

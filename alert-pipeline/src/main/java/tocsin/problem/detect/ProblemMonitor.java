@@ -7,7 +7,7 @@ import tocsin.cluster.ClusterView;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.Heartbeat;
 import tocsin.oncall.OnCallHost;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.problem.Absence;
 import tocsin.problem.Absences;
@@ -44,7 +44,7 @@ public final class ProblemMonitor {
     private final EventLoop loop;
     private final Supplier<Config> config;
     private final Detectors detectors;
-    private final Parts parts;
+    private final Dependencies parts;
     private final PagingFailures paging;
     private final FailingReceivers receivers;
     private final ExpiredWatchdogs watchdogs;
@@ -59,7 +59,7 @@ public final class ProblemMonitor {
     ///
     /// @param ruleAlerts sends alerts as those of rules are sent
     /// @param externalAlerts sends alerts only to external Alertmanagers
-    public record Parts(
+    public record Dependencies(
             EventLoop loop,
             AlertPipeline pipeline,
             OnCallHost host,
@@ -69,7 +69,7 @@ public final class ProblemMonitor {
             Consumer<List<Alert>> externalAlerts,
             String externalUrl) {
         /// For a pipeline without rules, external Alertmanagers and stored absences.
-        public Parts(
+        public Dependencies(
                 EventLoop loop,
                 AlertPipeline pipeline,
                 OnCallHost host,
@@ -173,7 +173,7 @@ public final class ProblemMonitor {
     /// Begins to check and to raise alerts, once the state of peers has arrived.
     public void start() {
         started = true;
-        Reach reach = parts.host().reach();
+        ReceiverGraph reach = parts.host().reach();
         alerts.adopt(
                 reach.names().stream()
                         .map(name -> PagingFailures.problem(name, List.of(), reach))

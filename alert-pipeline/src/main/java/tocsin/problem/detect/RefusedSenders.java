@@ -37,7 +37,7 @@ final class RefusedSenders implements Detector {
 
     private static final int MAX_ADDRESSES = 100;
 
-    private final ProblemMonitor.Parts parts;
+    private final ProblemMonitor.Dependencies dependencies;
     private final Supplier<ProblemMonitor.Config> config;
     private final Instant startedAt;
     private final Map<String, Refusals> byAddress = new ConcurrentHashMap<>();
@@ -56,16 +56,17 @@ final class RefusedSenders implements Detector {
         }
     }
 
-    RefusedSenders(ProblemMonitor.Parts parts, Supplier<ProblemMonitor.Config> config) {
-        this.parts = parts;
+    RefusedSenders(
+            ProblemMonitor.Dependencies dependencies, Supplier<ProblemMonitor.Config> config) {
+        this.dependencies = dependencies;
         this.config = config;
-        startedAt = parts.loop().now();
+        startedAt = dependencies.loop().now();
     }
 
     /// Thread-safe.
     void add(String address, String status) {
         if (byAddress.size() < MAX_ADDRESSES || byAddress.containsKey(address)) {
-            Instant now = parts.loop().now();
+            Instant now = dependencies.loop().now();
             byAddress.merge(
                     address,
                     new Refusals(now, now, 1, status),
@@ -93,8 +94,8 @@ final class RefusedSenders implements Detector {
             return List.of();
         }
         List<Alert> candidates =
-                parts.pipeline().views().all().stream()
-                        .filter(alert -> alert.isExpired(now) && !parts.hasRaised(alert))
+                dependencies.pipeline().views().all().stream()
+                        .filter(alert -> alert.isExpired(now) && !dependencies.hasRaised(alert))
                         .toList();
         repeated.forEach((address, refusals) -> {
             List<Alert> own = candidates.stream().filter(refusals::followLastRefreshOf).toList();
@@ -136,12 +137,16 @@ final class RefusedSenders implements Detector {
         var reported =
                 DeadSenders.besides(
                         ProblemKind.ALERTS_REFUSED,
-                        parts.pipeline().views(),
+                        dependencies.pipeline().views(),
                         config.get().teamLabel());
         boolean isNews =
                 lost.stream()
                         .anyMatch(alert ->
-                                parts.pipeline().silences().muting(alert.labels(), now).isEmpty()
+                                dependencies
+                                                .pipeline()
+                                                .silences()
+                                                .muting(alert.labels(), now)
+                                                .isEmpty()
                                         && !reported.includes(
                                                 AlarmLabels.subject(alert.labels()),
                                                 alert.updatedAt()));

@@ -3,7 +3,7 @@ package tocsin.problem.detect;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.oncall.OnCallHost;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertStatus;
 import tocsin.pipeline.StateFilter;
@@ -34,7 +34,7 @@ record UnroutedAlerts(AlertPipeline pipeline, OnCallHost host, Supplier<RouteFac
 
     @Override
     public List<Problem> find(Instant now) {
-        Reach reach = host.reach();
+        ReceiverGraph reach = host.reach();
         RouteFacts facts = routes.get();
         Set<Route> sinks =
                 facts.catchAlls().stream()

@@ -13,7 +13,7 @@ import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SendReason;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.replica.WriteResult;
 
 import java.time.Duration;
@@ -109,8 +109,8 @@ final class DeliveryMachineTest {
         }
 
         @Override
-        public Terms policy() {
-            return Terms.DEFAULT;
+        public DeliveryPolicy policy() {
+            return DeliveryPolicy.DEFAULT;
         }
 
         @Override

@@ -176,13 +176,13 @@ public final class StormLoad {
         long until = System.nanoTime() + seconds * 1_000_000_000L;
         while (System.nanoTime() < until) {
             long started = System.nanoTime();
-            HttpResponse<byte[]> answer =
+            HttpResponse<byte[]> response =
                     client.send(
                             HttpRequest.newBuilder(URI.create(base + path)).build(),
                             BodyHandlers.ofByteArray());
             took.add((System.nanoTime() - started) / 1e6);
-            failed += answer.statusCode() == 200 ? 0 : 1;
-            bytes = answer.body().length;
+            failed += response.statusCode() == 200 ? 0 : 1;
+            bytes = response.body().length;
             pause(20_000_000);
         }
         report(name, took, failed, bytes);

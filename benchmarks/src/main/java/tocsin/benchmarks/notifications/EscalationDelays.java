@@ -32,7 +32,7 @@ public final class EscalationDelays {
     private static final int STEPS = 3;
     private static final Duration LIMIT = Duration.ofSeconds(1);
     private static final Duration BETWEEN_POSTS = Duration.ofMillis(100);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
     private static final Pattern INSTANCE = Pattern.compile("\"host-(\\d+)\"");
 
     private final Duration groupWait;
@@ -140,7 +140,7 @@ public final class EscalationDelays {
 
     private void await(int alerts) throws InterruptedException {
         Instant deadline =
-                Instant.now().plus(groupWait).plus(step.multipliedBy(STEPS - 1)).plus(PATIENCE);
+                Instant.now().plus(groupWait).plus(step.multipliedBy(STEPS - 1)).plus(TIMEOUT);
         while (delays.size() < alerts * STEPS && Instant.now().isBefore(deadline)) {
             Thread.sleep(BETWEEN_POSTS);
         }

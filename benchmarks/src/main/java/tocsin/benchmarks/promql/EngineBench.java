@@ -111,13 +111,13 @@ public class EngineBench {
     @Benchmark
     public Result ask() {
         long end = START + SAMPLES * INTERVAL;
-        Engine.Wishes wishes = Engine.Wishes.none();
+        Engine.QueryOptions queryOptions = Engine.QueryOptions.none();
         return switch (kind) {
-            case "instant" -> engine.instant(query, end, wishes);
-            case "standing" -> cached.instant(end, wishes);
+            case "instant" -> engine.instant(query, end, queryOptions);
+            case "standing" -> cached.instant(end, queryOptions);
             default -> {
                 long from = START + 600_000;
-                yield engine.range(query, from, from + (STEPS - 1) * STEP, STEP, wishes);
+                yield engine.range(query, from, from + (STEPS - 1) * STEP, STEP, queryOptions);
             }
         };
     }

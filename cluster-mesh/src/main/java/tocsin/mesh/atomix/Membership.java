@@ -170,7 +170,7 @@ final class Membership
         unicast.addListener(SUBJECT, heard, this::runAtOnce);
         return CompletableFuture.runAsync(
                 () -> {
-                    var ears = new Swim.Ears(this, new Random());
+                    var integrations = new Swim.IntegrationStatuses(this, new Random());
                     var started =
                             new Swim(
                                     self.id().id(),
@@ -179,7 +179,7 @@ final class Membership
                                     silenceTimeout,
                                     loop,
                                     this,
-                                    ears);
+                                    integrations);
                     swim = started;
                     started.seeds(addresses(discovery));
                     wire.whenGreeted(this::greeted);

@@ -51,8 +51,8 @@ record Packet(Claim speaker, Payload payload, List<Claim> rumours) {
                     case Ping(var number, var target) -> start(1).number(number).text(target);
                     case Ack(var number, var target) -> start(2).number(number).text(target);
                     case Nack(var number, var target) -> start(3).number(number).text(target);
-                    case PingFor(var number, var target, var address, var patience) ->
-                            start(4).number(number).text(target).text(address).number(patience);
+                    case PingFor(var number, var target, var address, var timeout) ->
+                            start(4).number(number).text(target).text(address).number(timeout);
                     case Sync(var wanted) -> start(5).flag(wanted);
                     case Gossip() -> start(6);
                 };

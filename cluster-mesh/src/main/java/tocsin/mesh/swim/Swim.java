@@ -19,7 +19,7 @@ import java.util.Set;
 public final class Swim {
     private static final int PROBED_AT_ONCE = 3;
     private static final int GOSSIP_FAN_OUT = 3;
-    private static final int TOLD_AT_ONCE = 16;
+    private static final int REPORTED_AT_ONCE = 16;
     private static final int RUMOURS_BESIDE = 8;
     private static final int RUMOURS_IN_GOSSIP = 64;
     private static final int EXPECTED_TO_AGREE = 3;
@@ -64,8 +64,15 @@ public final class Swim {
             SwimTiming timing,
             EventLoop loop,
             Network network,
-            Ears ears) {
-        this(name, address, timing, ClusterTiming.DEFAULT.silenceTimeout(), loop, network, ears);
+            IntegrationStatuses integrations) {
+        this(
+                name,
+                address,
+                timing,
+                ClusterTiming.DEFAULT.silenceTimeout(),
+                loop,
+                network,
+                integrations);
     }
 
     /// The same with another silence timeout.
@@ -78,20 +85,20 @@ public final class Swim {
             Duration silenceTimeout,
             EventLoop loop,
             Network network,
-            Ears ears) {
+            IntegrationStatuses integrations) {
         this.timing = timing;
         this.silentSuspicionNanos =
                 silenceTimeout.minus(timing.probeInterval()).minus(timing.probeTimeout()).toNanos();
         this.loop = loop;
         this.network = network;
-        this.observer = ears.observer();
-        this.roster = new Roster(ears.chance());
+        this.observer = integrations.observer();
+        this.roster = new Roster(integrations.random());
         this.reach = new ReconnectSchedule(timing.reconnectInterval(), loop.monotonicNanos());
         this.self = Claim.alive(name, address, Math.max(0, loop.now().toEpochMilli()));
     }
 
     /// The observer, and the source of randomness for choosing peers.
-    public record Ears(Observer observer, Random chance) {}
+    public record IntegrationStatuses(Observer observer, Random random) {}
 
     /// Starts the protocol's timers.
     public void start() {
@@ -330,7 +337,7 @@ public final class Swim {
     private void announce(Claim news) {
         rumours.add(news);
         var packet = new Packet(self, new Packet.Gossip(), List.of(news)).encode();
-        for (Claim other : roster.some(TOLD_AT_ONCE, MemberState::isMember)) {
+        for (Claim other : roster.some(REPORTED_AT_ONCE, MemberState::isMember)) {
             network.send(other.address(), packet);
         }
     }

@@ -21,7 +21,7 @@ class LivePeersTest {
         var read = new CountDownLatch(1);
         var goOn = new CountDownLatch(1);
         var looks = new AtomicInteger();
-        var inSight =
+        var reachable =
                 new LivePeers(() -> {
                     List<Peer> now = members.get();
                     if (looks.getAndIncrement() == 0) {
@@ -30,11 +30,11 @@ class LivePeersTest {
                     }
                     return now;
                 });
-        Thread joins = Thread.ofVirtual().start(inSight::look);
+        Thread joins = Thread.ofVirtual().start(reachable::look);
         read.await();
         members.set(List.of(B));
 
-        Thread tells = Thread.ofPlatform().start(inSight::look);
+        Thread tells = Thread.ofPlatform().start(reachable::look);
         while (tells.getState() != Thread.State.WAITING
                 && tells.getState() != Thread.State.TERMINATED) {
             Thread.onSpinWait();
@@ -43,7 +43,7 @@ class LivePeersTest {
         joins.join();
         tells.join();
 
-        assertThat(inSight.peers()).containsExactly(B);
+        assertThat(reachable.peers()).containsExactly(B);
     }
 
     private static void await(CountDownLatch latch) {
@@ -58,17 +58,17 @@ class LivePeersTest {
     void listenersAreCalledOnlyForChanges() {
         var members = new AtomicReference<List<Peer>>(List.of());
         var calls = new AtomicInteger();
-        var inSight = new LivePeers(members::get);
-        inSight.watch(calls::incrementAndGet);
+        var reachable = new LivePeers(members::get);
+        reachable.watch(calls::incrementAndGet);
 
-        inSight.look();
+        reachable.look();
         assertThat(calls).hasValue(0);
         members.set(List.of(B));
-        inSight.look();
-        inSight.look();
+        reachable.look();
+        reachable.look();
         assertThat(calls).hasValue(1);
         members.set(List.of());
-        inSight.look();
+        reachable.look();
         assertThat(calls).hasValue(2);
     }
 }

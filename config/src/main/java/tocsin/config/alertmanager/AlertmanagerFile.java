@@ -10,13 +10,13 @@ import tocsin.config.settings.TeamAccess;
 import tocsin.http.Network;
 import tocsin.inhibit.InhibitRule;
 import tocsin.integration.Defaults;
+import tocsin.integration.NotificationTemplates;
 import tocsin.integration.RouteLabelWords;
 import tocsin.integration.TemplateWording;
-import tocsin.integration.Wording;
 import tocsin.labels.MatcherParser;
 import tocsin.metering.RequestMemory;
 import tocsin.notify.Receiver;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
 import tocsin.template.Templates;
@@ -53,7 +53,7 @@ public final class AlertmanagerFile {
             PipelineConfig pipeline,
             String printed,
             List<String> warnings,
-            Wording wording,
+            NotificationTemplates wording,
             List<String> templates,
             Optional<TracingSettings> tracing,
             List<EventOutput.Named> eventOutputs,
@@ -71,7 +71,7 @@ public final class AlertmanagerFile {
                 PipelineConfig pipeline,
                 String printed,
                 List<String> warnings,
-                Wording wording,
+                NotificationTemplates wording,
                 List<String> templates,
                 Optional<TracingSettings> tracing,
                 List<EventOutput.Named> eventOutputs,
@@ -93,7 +93,7 @@ public final class AlertmanagerFile {
                 PipelineConfig pipeline,
                 String printed,
                 List<String> warnings,
-                Wording wording,
+                NotificationTemplates wording,
                 List<String> templates) {
             this(
                     pipeline,
@@ -107,7 +107,7 @@ public final class AlertmanagerFile {
         }
 
         /// Returns a copy with the delivery policies of `tocsin.yml`.
-        public Read with(OutboxTerms terms) {
+        public Read with(DeliveryPolicies terms) {
             return with(pipeline.with(terms));
         }
 

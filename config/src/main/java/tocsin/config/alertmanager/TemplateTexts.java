@@ -71,9 +71,9 @@ final class TemplateTexts {
                 : String.valueOf(error.getMessage());
     }
 
-    private void warn(YamlNode.Scalar scalar, String why) {
+    private void warn(YamlNode.Scalar scalar, String reason) {
         warnings.add(
                 "%s:%d: %s: this template will fail: %s"
-                        .formatted(scalar.file(), scalar.line(), scalar.path(), why));
+                        .formatted(scalar.file(), scalar.line(), scalar.path(), reason));
     }
 }

@@ -105,8 +105,8 @@ record Discoveries(FileContext context, String owner, boolean relabels) {
         for (YamlNode item : fields.items("files")) {
             String path = item instanceof YamlNode.Scalar scalar ? scalar.text() : "";
             if (!TARGET_FILE.matcher(path).matches()) {
-                String why = "path name \"" + path + "\" is not valid for file discovery";
-                fields.problems().add(item, why);
+                String reason = "path name \"" + path + "\" is not valid for file discovery";
+                fields.problems().add(item, reason);
             } else if (context.looksAtFiles()) {
                 targetFiles(item, path, fields.problems());
             }

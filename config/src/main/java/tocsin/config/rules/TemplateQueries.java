@@ -1,7 +1,7 @@
 package tocsin.config.rules;
 
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.rules.EvaluationException;
@@ -45,7 +45,7 @@ public interface TemplateQueries {
             @Override
             public Result.Value instant(String text, long atMillis) throws QueryFailedException {
                 try {
-                    return engine.instant(text, atMillis, Wishes.none()).value();
+                    return engine.instant(text, atMillis, QueryOptions.none()).value();
                 } catch (QueryException | IllegalArgumentException e) {
                     throw new QueryFailedException(String.valueOf(e.getMessage()));
                 }

@@ -2,12 +2,12 @@ package tocsin.config.settings;
 
 import tocsin.oncall.Step;
 import tocsin.oncall.TeamPolicy;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
-import tocsin.outbox.Terms.Digest;
-import tocsin.outbox.Terms.Escalation;
-import tocsin.outbox.Terms.Fallback;
-import tocsin.outbox.Terms.Rate;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
+import tocsin.outbox.DeliveryPolicy.Digest;
+import tocsin.outbox.DeliveryPolicy.Escalation;
+import tocsin.outbox.DeliveryPolicy.Fallback;
+import tocsin.outbox.DeliveryPolicy.Rate;
 import tocsin.yaml.Fields;
 
 import java.time.Duration;
@@ -39,8 +39,8 @@ public final class OutboxReader {
     /// The policies.
     ///
     /// @param names validates their receiver names against the defined ones
-    record Read(OutboxTerms terms, Consumer<Set<String>> names) {
-        static final Read DEFAULTS = new Read(OutboxTerms.DEFAULT, _ -> {});
+    record Read(DeliveryPolicies terms, Consumer<Set<String>> names) {
+        static final Read DEFAULTS = new Read(DeliveryPolicies.DEFAULT, _ -> {});
     }
 
     static Read read(Fields top, OnCallReader onCall) {
@@ -51,11 +51,11 @@ public final class OutboxReader {
 
     private Read read() {
         outbox.renamed("standard", "defaults");
-        Terms defaults =
+        DeliveryPolicy defaults =
                 outbox.fields("defaults")
-                        .map(fields -> terms(fields, Terms.DEFAULT, onCall::defaultSteps))
-                        .orElse(Terms.DEFAULT);
-        Map<String, Terms> byReceiver = new LinkedHashMap<>();
+                        .map(fields -> terms(fields, DeliveryPolicy.DEFAULT, onCall::defaultSteps))
+                        .orElse(DeliveryPolicy.DEFAULT);
+        Map<String, DeliveryPolicy> byReceiver = new LinkedHashMap<>();
         Optional<Fields> receivers = outbox.fields("receivers");
         receivers.ifPresent(all ->
                 all.keys()
@@ -72,7 +72,7 @@ public final class OutboxReader {
                                                                                 name, policy))))));
         outbox.done("outbox");
         return new Read(
-                new OutboxTerms(defaults, byReceiver),
+                new DeliveryPolicies(defaults, byReceiver),
                 names -> {
                     receivers.ifPresent(all -> check(all, byReceiver, names));
                     undefined(defaults, names)
@@ -80,7 +80,8 @@ public final class OutboxReader {
                 });
     }
 
-    private static void check(Fields receivers, Map<String, Terms> byReceiver, Set<String> names) {
+    private static void check(
+            Fields receivers, Map<String, DeliveryPolicy> byReceiver, Set<String> names) {
         byReceiver.forEach((name, terms) -> {
             if (!names.contains(name)) {
                 receivers.problem(name, "undefined receiver \"" + name + "\" used in outbox");
@@ -98,7 +99,7 @@ public final class OutboxReader {
         }
     }
 
-    private static List<String> undefined(Terms terms, Set<String> names) {
+    private static List<String> undefined(DeliveryPolicy terms, Set<String> names) {
         var problems = new ArrayList<String>();
         terms.fallback()
                 .map(Fallback::receiver)
@@ -115,7 +116,8 @@ public final class OutboxReader {
         return "undefined receiver \"" + receiver + "\" used " + where;
     }
 
-    private static Terms terms(Fields fields, Terms otherwise, Function<Fields, List<Step>> steps) {
+    private static DeliveryPolicy terms(
+            Fields fields, DeliveryPolicy otherwise, Function<Fields, List<Step>> steps) {
         Optional<Rate> rate = fields.fields("rate").flatMap(OutboxReader::rate);
         long atOnce = fields.integer("concurrency").orElse((long) otherwise.atOnce());
         if (atOnce < 1 || atOnce > 10_000) {
@@ -137,7 +139,7 @@ public final class OutboxReader {
                         : otherwise.escalations();
         Duration hold = hold(fields, otherwise);
         fields.done("outbox");
-        return new Terms(
+        return new DeliveryPolicy(
                 rate.or(otherwise::rate),
                 (int) atOnce,
                 deadline,
@@ -147,7 +149,7 @@ public final class OutboxReader {
                 hold);
     }
 
-    private static Duration hold(Fields fields, Terms otherwise) {
+    private static Duration hold(Fields fields, DeliveryPolicy otherwise) {
         Duration hold = fields.duration("minority_hold").orElse(otherwise.minorityHold());
         if (hold.compareTo(MAX_HOLD) > 0) {
             fields.problem("minority_hold", "expected at most 1h: it delays pages");

@@ -4,7 +4,7 @@ import tocsin.alertmanagers.Alerting;
 import tocsin.http.Destinations;
 import tocsin.labels.Labels;
 import tocsin.oncall.OnCallConfig;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.problem.ProblemSettings;
 import tocsin.rules.RuleSettings.Operation;
 import tocsin.silence.SilenceSettings;
@@ -81,7 +81,7 @@ public record Settings(
     /// @param alerting external Alertmanagers
     /// @param names validates the receiver names in `outbox` and `on_call` against the defined ones
     public record Outgoing(
-            OutboxTerms terms,
+            DeliveryPolicies terms,
             Destinations destinations,
             MustacheFields mustache,
             Alerting alerting,
@@ -89,7 +89,7 @@ public record Settings(
         /// The defaults.
         public static final Outgoing DEFAULTS =
                 new Outgoing(
-                        OutboxTerms.DEFAULT,
+                        DeliveryPolicies.DEFAULT,
                         Destinations.DEFAULT,
                         MustacheFields.NONE,
                         Alerting.NONE,

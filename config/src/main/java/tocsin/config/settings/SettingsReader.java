@@ -132,7 +132,7 @@ final class SettingsReader {
 
     private static int catchUpIterations(Fields fields) {
         fields.renamed("catch_up_slots", "catch_up_iterations");
-        return number(fields, "catch_up_iterations", Operation.DEFAULT.mostCaughtUp());
+        return number(fields, "catch_up_iterations", Operation.DEFAULT.maxCatchUp());
     }
 
     private static Downtime downtime(String word) {

@@ -101,13 +101,13 @@ public record Storages(List<Storage> all, String api, String rules, List<Route> 
     /// The remote-write target for rule results.
     ///
     /// @param samplesPerSend the maximum number of samples in a request
-    /// @param mostPending the queue's capacity in samples; rules fail when it is full
+    /// @param maxPending the queue's capacity in samples; rules fail when it is full
     /// @param shards limits the number of concurrent requests
     public record Write(
             URI url,
             Duration timeout,
             int samplesPerSend,
-            int mostPending,
+            int maxPending,
             Shards shards,
             HttpSettings http) {}
 

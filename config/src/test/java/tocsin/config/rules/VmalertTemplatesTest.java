@@ -43,8 +43,8 @@ class VmalertTemplatesTest {
         List<RuleGroupSpec> groups =
                 RuleFile.read("r.yml", rules, RuleTemplates.checking(_ -> {}), problems);
         assertThat(problems.report()).isEmpty();
-        var parts =
-                new RuleReplay.Parts(
+        var dependencies =
+                new RuleReplay.Dependencies(
                         new MemorySeries(),
                         groups,
                         RuleSettings.defaults("http://tocsin"),
@@ -53,7 +53,7 @@ class VmalertTemplatesTest {
                         RuleTemplates::new);
         var alerts = new ArrayList<Alert>();
         Instant end = START.plusSeconds(600);
-        new RuleReplay(new VirtualLoop(START), parts, end, alerts::addAll).advanceTo(end);
+        new RuleReplay(new VirtualLoop(START), dependencies, end, alerts::addAll).advanceTo(end);
         return alerts;
     }
 

@@ -60,7 +60,7 @@ class StoragesReaderTest {
         assertThat(query.acceptsPartial()).isTrue();
         assertThat(query.http().authorization())
                 .isInstanceOf(HttpSettings.Authorization.Basic.class);
-        assertThat(read.all().getFirst().write().orElseThrow().mostPending()).isEqualTo(10);
+        assertThat(read.all().getFirst().write().orElseThrow().maxPending()).isEqualTo(10);
         assertThat(read.all().get(1).source())
                 .isEqualTo(new Source.Folder(Path.of("/etc/prometheus/data")));
         assertThat(read.toString()).doesNotContain("hunter2");

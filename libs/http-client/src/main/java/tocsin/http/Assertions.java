@@ -52,7 +52,7 @@ final class Assertions {
                             Set.of(AllowWeakRSAKey.getInstance())));
             return assertion.serialize();
         } catch (GeneralSecurityException | JOSEException | IllegalArgumentException e) {
-            throw new SayableException("oauth2: client_certificate_key cannot sign", e);
+            throw new RedactedException("oauth2: client_certificate_key cannot sign", e);
         }
     }
 

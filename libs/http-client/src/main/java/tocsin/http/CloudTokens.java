@@ -68,10 +68,10 @@ final class CloudTokens implements RequestSigner.Session {
         return known != null && clock.instant().isBefore(known.until()) ? known : null;
     }
 
-    private Map<String, String> bearer() throws SayableException {
+    private Map<String, String> bearer() throws RedactedException {
         IssuedToken known = token;
         if (known == null || (valid() == null && !failure.isEmpty())) {
-            throw new SayableException(provider + ": cannot get a token: " + failure);
+            throw new RedactedException(provider + ": cannot get a token: " + failure);
         }
         return Map.of("Authorization", "Bearer " + known.token());
     }
@@ -92,12 +92,12 @@ final class CloudTokens implements RequestSigner.Session {
     /// @param secret the value in the form that an error must not repeat
     static String post(HttpSender sender, String url, Map<String, String> form, String secret)
             throws IOException, InterruptedException {
-        Answer response = sender.send(OAuth2Tokens.request(URI.create(url), form, Map.of()));
+        HttpResponse response = sender.send(OAuth2Tokens.request(URI.create(url), form, Map.of()));
         if (!response.isSuccess()) {
             var hidden =
                     new Redaction(
                             List.of(Secret.of(secret), Secret.of(OAuth2Tokens.encoded(secret))));
-            throw new SayableException(
+            throw new RedactedException(
                     "status " + response.status() + ": " + hidden.of(response.body().strip()));
         }
         return response.text();
@@ -119,7 +119,7 @@ final class CloudTokens implements RequestSigner.Session {
             }
             return text(connection.getInputStream());
         } catch (IOException e) {
-            throw new SayableException("the metadata server failed: " + e.getMessage(), e);
+            throw new RedactedException("the metadata server failed: " + e.getMessage(), e);
         } finally {
             connection.disconnect();
         }

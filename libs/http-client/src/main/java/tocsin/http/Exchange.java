@@ -180,7 +180,7 @@ final class Exchange implements Response.Listener {
                                 proxy(client, request.url())
                                         .map(proxy -> "the server or the proxy " + proxy.asString())
                                         .orElse("the server");
-                        throw new SayableException(
+                        throw new RedactedException(
                                 server
                                         + " closed "
                                         + attempt
@@ -227,7 +227,7 @@ final class Exchange implements Response.Listener {
     private boolean lostConnection(Throwable failure) {
         return connection != null
                 && failure instanceof IOException
-                && !(failure instanceof SayableException);
+                && !(failure instanceof RedactedException);
     }
 
     private Raw send(HttpClient client, RawRequest rawRequest, Duration timeout)
@@ -296,7 +296,7 @@ final class Exchange implements Response.Listener {
         } catch (MemoryLimitException e) {
             var _ =
                     response.abort(
-                            new SayableException(
+                            new RedactedException(
                                     "the response is too large: " + e.getMessage(), e));
             return;
         }

@@ -45,12 +45,12 @@ final class Failures {
                     caused(new EOFException("the server closed the connection"), failure);
             case SSLException tls ->
                     UnreadableCertificate.explain(tls)
-                            .<IOException>map(why -> new SSLHandshakeException(why, tls))
+                            .<IOException>map(reason -> new SSLHandshakeException(reason, tls))
                             .orElse(tls);
             case IOException io -> io;
             case HttpException bad ->
-                    new SayableException("invalid HTTP response: " + bad.getReason(), failure);
-            default -> new SayableException(describe(failure), failure);
+                    new RedactedException("invalid HTTP response: " + bad.getReason(), failure);
+            default -> new RedactedException(describe(failure), failure);
         };
     }
 
@@ -76,7 +76,7 @@ final class Failures {
                     case TimeoutException _ -> "timed out connecting through " + proxy;
                     default -> "cannot connect through " + proxy + ": " + describe(of(failure));
                 };
-        return new SayableException(message, failure);
+        return new RedactedException(message, failure);
     }
 
     /// The first message among the causes that is safe to show.
@@ -94,7 +94,7 @@ final class Failures {
     private static Optional<String> safeMessage(Throwable failure) {
         String message = failure.getMessage();
         if (message == null
-                || failure instanceof SayableException
+                || failure instanceof RedactedException
                 || failure instanceof SSLException) {
             return Optional.ofNullable(message);
         }

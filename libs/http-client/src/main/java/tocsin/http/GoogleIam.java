@@ -94,7 +94,7 @@ final class GoogleIam {
             key = Map.of();
         }
         if (!"service_account".equals(key.get("type"))) {
-            throw new SayableException(path + " is not the JSON key of a service account");
+            throw new RedactedException(path + " is not the JSON key of a service account");
         }
         return key;
     }

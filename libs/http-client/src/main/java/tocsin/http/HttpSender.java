@@ -198,7 +198,7 @@ public final class HttpSender {
     /// only supports `GET`.
     ///
     /// @throws IOException also if the request leads to a login page
-    public Answer send(Request request) throws IOException, InterruptedException {
+    public HttpResponse send(Request request) throws IOException, InterruptedException {
         Exchange.Raw raw = exchange(request, Purpose.NOTIFICATION);
         if (LoginPages.isLogin(raw)) {
             throw loginRequired();
@@ -282,7 +282,7 @@ public final class HttpSender {
 
     private Exchange.Raw follow(Hop hop, Policy policy) throws IOException, InterruptedException {
         if (hop.redirects() > MAX_REDIRECTS) {
-            throw new SayableException("stopped after " + MAX_REDIRECTS + " redirects");
+            throw new RedactedException("stopped after " + MAX_REDIRECTS + " redirects");
         }
         Exchange.Raw response = execute(hop, policy);
         Optional<URI> location = location(hop.request().url(), response);
@@ -442,11 +442,11 @@ public final class HttpSender {
         }
     }
 
-    private Answer response(Exchange.Raw raw) {
+    private HttpResponse response(Exchange.Raw raw) {
         invalidateRejectedToken(raw);
         Instant now = network.rules().clock().instant();
         String type = raw.headers().get(HttpHeader.CONTENT_TYPE);
-        return new Answer(
+        return new HttpResponse(
                 raw.status(),
                 type == null ? "" : type,
                 raw.text(),

@@ -82,9 +82,9 @@ public final class OAuth2Tokens {
                 && now.isBefore(found.token().until())) {
             return found.token();
         }
-        Answer response = requestToken(now, refresh);
+        HttpResponse response = requestToken(now, refresh);
         if (!response.isSuccess()) {
-            throw new SayableException(
+            throw new RedactedException(
                     "oauth2: cannot fetch token: "
                             + response.status()
                             + " "
@@ -122,18 +122,18 @@ public final class OAuth2Tokens {
         cached.set(null);
     }
 
-    private Answer requestToken(Instant now, String refresh)
+    private HttpResponse requestToken(Instant now, String refresh)
             throws IOException, InterruptedException {
         return switch (settings.grant()) {
             case Grant.ClientCredentials(Secret secret) -> {
                 AuthStyle first = authStyle.get();
-                Answer response = withSecret(secret, first, refresh);
+                HttpResponse response = withSecret(secret, first, refresh);
                 if (hasToken(response) || response.status() == 429) {
                     yield response;
                 }
                 AuthStyle other =
                         first == AuthStyle.IN_HEADER ? AuthStyle.IN_BODY : AuthStyle.IN_HEADER;
-                Answer second = withSecret(secret, other, refresh);
+                HttpResponse second = withSecret(secret, other, refresh);
                 if (hasToken(second)) {
                     authStyle.set(other);
                     yield second;
@@ -149,7 +149,7 @@ public final class OAuth2Tokens {
         };
     }
 
-    private Answer withSecret(Secret secret, AuthStyle style, String refresh)
+    private HttpResponse withSecret(Secret secret, AuthStyle style, String refresh)
             throws IOException, InterruptedException {
         Map<String, String> form = new TreeMap<>(settings.parameters());
         if (refreshToken.isPresent()) {
@@ -181,7 +181,7 @@ public final class OAuth2Tokens {
         };
     }
 
-    private Answer post(Map<String, String> form, Map<String, String> headers)
+    private HttpResponse post(Map<String, String> form, Map<String, String> headers)
             throws IOException, InterruptedException {
         return sender.send(request(settings.tokenUrl(), form, headers));
     }
@@ -203,7 +203,7 @@ public final class OAuth2Tokens {
     }
 
     /// Some servers report a failure with status 200.
-    private static boolean hasToken(Answer response) throws IOException {
+    private static boolean hasToken(HttpResponse response) throws IOException {
         return response.isSuccess() && !tokenOf(fields(response.text())).isEmpty();
     }
 
@@ -217,7 +217,7 @@ public final class OAuth2Tokens {
         String token = tokenOf(fields);
         if (token.isEmpty()) {
             String error = fields.getOrDefault("error", "");
-            throw new SayableException(
+            throw new RedactedException(
                     "oauth2: server response missing access_token"
                             + (error.isEmpty() ? "" : ": " + error));
         }
@@ -233,13 +233,13 @@ public final class OAuth2Tokens {
     }
 
     /// Parses a JSON or form-encoded response. Servers often send the wrong content type.
-    private static Map<String, String> fields(String body) throws SayableException {
+    private static Map<String, String> fields(String body) throws RedactedException {
         String text = body.strip();
         try {
             return text.startsWith("{") ? jsonFields(text) : formFields(text);
         } catch (IOException | IllegalArgumentException _) {
             // The parser's message could quote the token.
-            throw new SayableException("oauth2: the token response is neither JSON nor a form");
+            throw new RedactedException("oauth2: the token response is neither JSON nor a form");
         }
     }
 

@@ -36,7 +36,7 @@ public record RequestFailure(Kind kind, String message) {
             case Exchange.ResponseTimeoutException _ -> new RequestFailure(Kind.TIMED_OUT, message);
             case SocketTimeoutException _ ->
                     new RequestFailure(Kind.TIMED_OUT, "timed out: " + Failures.describe(error));
-            case SayableException _ -> new RequestFailure(Kind.NOT_PROCESSED, message);
+            case RedactedException _ -> new RequestFailure(Kind.NOT_PROCESSED, message);
             case ConnectException _,
                     NoRouteToHostException _,
                     UnknownHostException _,

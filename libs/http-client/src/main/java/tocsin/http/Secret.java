@@ -35,7 +35,7 @@ public final class Secret {
 
     /// The secret.
     ///
-    /// @throws SayableException when its file cannot be read
+    /// @throws RedactedException when its file cannot be read
     public String reveal() throws IOException {
         if (file == null) {
             return text;
@@ -43,7 +43,7 @@ public final class Secret {
         try {
             return TextFiles.decode(CredentialFiles.read(file, MAX_BYTES)).strip();
         } catch (IOException e) {
-            throw new SayableException(
+            throw new RedactedException(
                     "cannot read the secret file " + file + ": " + FileErrors.reason(e), e);
         }
     }

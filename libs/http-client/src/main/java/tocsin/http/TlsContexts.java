@@ -50,7 +50,7 @@ public final class TlsContexts {
         } catch (GeneralSecurityException e) {
             // Callers distinguish a file that cannot be read from one with invalid contents.
             if (e.getCause() instanceof FileSystemException) {
-                throw new SayableException(String.valueOf(e.getMessage()), e);
+                throw new RedactedException(String.valueOf(e.getMessage()), e);
             }
             throw e;
         }

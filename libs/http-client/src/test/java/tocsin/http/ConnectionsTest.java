@@ -82,12 +82,12 @@ final class ConnectionsTest {
     private static void sendAll(HttpSender sender, ScriptedServer server, int threads, int count)
             throws Exception {
         try (var executor = Executors.newFixedThreadPool(threads)) {
-            List<Callable<Answer>> sends =
+            List<Callable<HttpResponse>> sends =
                     IntStream.range(0, count)
-                            .<Callable<Answer>>mapToObj(
+                            .<Callable<HttpResponse>>mapToObj(
                                     i -> () -> sender.send(page(server, "page " + i, LONG)))
                             .toList();
-            for (Future<Answer> response : executor.invokeAll(sends)) {
+            for (Future<HttpResponse> response : executor.invokeAll(sends)) {
                 assertThat(response.get().status()).isEqualTo(200);
                 assertThat(response.get().broken()).isEmpty();
             }

@@ -58,7 +58,7 @@ final class HttpSenderTest {
         return problems.report();
     }
 
-    private Answer send(String yaml, String url) throws IOException, InterruptedException {
+    private HttpResponse send(String yaml, String url) throws IOException, InterruptedException {
         return new HttpSender(settings(yaml), TestNetworks.NETWORK)
                 .send(HttpSender.Request.json(URI.create(url), body(), Duration.ZERO));
     }
@@ -198,7 +198,7 @@ final class HttpSenderTest {
     void aRedirectLoopFails() {
         try (var sink = new Sink(Sink.reply(307, "Location: /again\r\n", ""))) {
             assertThatThrownBy(() -> send("{}", sink.url()))
-                    .isInstanceOf(SayableException.class)
+                    .isInstanceOf(RedactedException.class)
                     .hasMessage("stopped after 10 redirects");
             assertThat(sink.requests()).hasSize(11);
         }

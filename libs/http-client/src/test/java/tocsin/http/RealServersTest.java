@@ -166,7 +166,7 @@ final class RealServersTest {
         return Optional.of(Secret.of(Files.readString(folder.resolve(file))));
     }
 
-    private Answer send(URI url, Tls tls, boolean http2, int bytes) throws Exception {
+    private HttpResponse send(URI url, Tls tls, boolean http2, int bytes) throws Exception {
         var settings =
                 new HttpSettings(
                         new HttpSettings.Authorization.None(),

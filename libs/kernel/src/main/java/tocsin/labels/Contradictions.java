@@ -51,7 +51,7 @@ public final class Contradictions {
         double steps =
                 values.stream()
                         .flatMapToDouble(value ->
-                                all.stream().mapToDouble(each -> (double) each.mostSteps(value)))
+                                all.stream().mapToDouble(each -> (double) each.maxSteps(value)))
                         .sum();
         return steps <= MAX_STEPS_OF_A_LABEL
                 && values.stream()

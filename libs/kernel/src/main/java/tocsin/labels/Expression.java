@@ -31,7 +31,7 @@ record Expression(RegexShape shape, @Nullable Pattern pattern) {
                 : value.startsWith(shape.prefix()) && pattern.matches(value);
     }
 
-    long mostSteps(String value) {
+    long maxSteps(String value) {
         return pattern != null && value.startsWith(shape.prefix())
                 ? (long) pattern.programSize() * value.length()
                 : 0;

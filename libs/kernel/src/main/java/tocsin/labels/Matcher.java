@@ -92,8 +92,8 @@ public final class Matcher {
 
     /// An upper bound on the work of [#matches(String)]: states times characters, or zero if no
     /// automaton runs.
-    public long mostSteps(String actual) {
-        return expression == null ? 0 : expression.mostSteps(actual);
+    public long maxSteps(String actual) {
+        return expression == null ? 0 : expression.maxSteps(actual);
     }
 
     /// The literals or prefix of the expression. A plain value is one literal.

@@ -29,7 +29,7 @@ public interface EventLoop extends Executor {
 
     /// Runs a task even if the queue is full, for events that will not be repeated. A closed loop
     /// drops it.
-    default void surely(Runnable task) {
+    default void executeUnbounded(Runnable task) {
         try {
             execute(task);
         } catch (RejectedExecutionException _) {

@@ -34,7 +34,7 @@ public final class Slices {
         for (int i = from; i < items.size() && !done.isDone(); i += STEP) {
             if (i > from && loop.monotonicNanos() - began >= NANOS) {
                 int next = i;
-                loop.surely(() -> run(loop, items, next, action, done));
+                loop.executeUnbounded(() -> run(loop, items, next, action, done));
                 return;
             }
             try {

@@ -103,7 +103,8 @@ final class DurableLogTest {
             Files.createDirectory(blocked);
             log.closeChannel();
             log.fail(new IOException("No space left on device"));
-            assertThat(log.trouble()).hasValueSatisfying(why -> assertThat(why).contains("space"));
+            assertThat(log.trouble())
+                    .hasValueSatisfying(reason -> assertThat(reason).contains("space"));
             assertThat(log.isWorthCompacting()).isFalse();
             assertThat(append(log, "two")).failsWithin(Duration.ofSeconds(10));
             assertThat(append(log, "three")).failsWithin(Duration.ofSeconds(10));

@@ -95,6 +95,6 @@ final class ExpressionTest {
         Expression expression = Expression.of("^(?:", hosts);
         assertThat(expression.matches("node-49999.example.org:9100")).isTrue();
         assertThat(expression.matches("node-1xexample.org:9100")).isFalse();
-        assertThat(expression.mostSteps("node-1.example.org:9100")).isZero();
+        assertThat(expression.maxSteps("node-1.example.org:9100")).isZero();
     }
 }

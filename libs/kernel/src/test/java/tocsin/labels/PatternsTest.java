@@ -42,10 +42,10 @@ class PatternsTest {
         "'(a{2,}){501}', invalid repeat count",
         "'(a{33}b{5}c){1,40}', invalid repeat count"
     })
-    void expressionsThatWouldExhaustMemoryAreRejected(String text, String why) {
+    void expressionsThatWouldExhaustMemoryAreRejected(String text, String reason) {
         assertThatThrownBy(() -> Patterns.compile(text))
                 .isInstanceOf(PatternSyntaxException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
     }
 
     @Test

@@ -40,7 +40,7 @@ class LoopThreadTest {
             loop.execute(() -> {});
             assertThatThrownBy(() -> loop.execute(() -> {}))
                     .isInstanceOf(RejectedExecutionException.class);
-            loop.surely(() -> result.complete("news"));
+            loop.executeUnbounded(() -> result.complete("news"));
             hold.countDown();
             assertThat(result.join()).isEqualTo("news");
         }

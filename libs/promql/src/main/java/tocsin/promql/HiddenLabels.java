@@ -2,7 +2,7 @@ package tocsin.promql;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -60,14 +60,18 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
 
         @Override
         @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
-            Selection found = selector.select(fromExclusive, toInclusive, patience);
+            Selection found = selector.select(fromExclusive, toInclusive, cancellationCheck);
             lock.lock();
             try {
                 if (found != original) {
 
-                    renamed = new Selection(inNewOrder(found.series(), patience), found.warnings());
+                    renamed =
+                            new Selection(
+                                    inNewOrder(found.series(), cancellationCheck),
+                                    found.warnings());
                     original = found;
                 }
                 return renamed;
@@ -78,29 +82,30 @@ public record HiddenLabels(SeriesSource labelled, List<String> hidden) implement
 
         /// The order rarely changes. Checking that first needs the labels of only two series at a
         /// time.
-        private List<Series> inNewOrder(List<Series> found, Patience patience) {
+        private List<Series> inNewOrder(List<Series> found, CancellationCheck cancellationCheck) {
             List<Series> series =
                     found.stream().<Series>map(each -> new Renamed(each, change)).toList();
             Labels previous = Labels.EMPTY;
             for (Series each : series) {
-                patience.spend(SERIES);
+                cancellationCheck.spend(SERIES);
                 Labels labels = each.labels();
                 if (labels.compareTo(previous) < 0) {
-                    return sorted(series, patience);
+                    return sorted(series, cancellationCheck);
                 }
                 previous = labels;
             }
             return series;
         }
 
-        private static List<Series> sorted(List<Series> series, Patience patience) {
+        private static List<Series> sorted(
+                List<Series> series, CancellationCheck cancellationCheck) {
             var labelled = new ArrayList<Map.Entry<Labels, Series>>(series.size());
             for (Series each : series) {
-                patience.spend(SERIES);
+                cancellationCheck.spend(SERIES);
                 labelled.add(Map.entry(each.labels(), each));
             }
             labelled.sort((a, b) -> {
-                patience.spend(SERIES);
+                cancellationCheck.spend(SERIES);
                 return a.getKey().compareTo(b.getKey());
             });
             return labelled.stream().map(Map.Entry::getValue).toList();

@@ -2,7 +2,7 @@ package tocsin.promql;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 
@@ -75,11 +75,12 @@ public record JoinedByConstantLabels(
 
         @Override
         @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
-            Selection now = selector.select(fromExclusive, toInclusive, patience);
+            Selection now = selector.select(fromExclusive, toInclusive, cancellationCheck);
             if (now != input) {
-                patience.spend(now.series().size());
+                cancellationCheck.spend(now.series().size());
                 output =
                         now.series().size() < 2 || areAlike(now.series())
                                 ? now

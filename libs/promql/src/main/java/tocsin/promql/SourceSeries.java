@@ -7,7 +7,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.ast.Expr;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 
@@ -129,12 +129,13 @@ public final class SourceSeries implements SeriesSource {
 
         @Override
         @SuppressWarnings("ReferenceEquality") // What is unchanged is the same instance.
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
             Selection own =
                     labelled == null
                             ? Selection.EMPTY
-                            : labelled.select(fromExclusive, toInclusive, patience);
+                            : labelled.select(fromExclusive, toInclusive, cancellationCheck);
             lock.lock();
             try {
                 ExporterLabels now = lookup.exporterLabels(source);
@@ -148,7 +149,7 @@ public final class SourceSeries implements SeriesSource {
                 if (others == null) {
                     return own;
                 }
-                Selection found = others.select(fromExclusive, toInclusive, patience);
+                Selection found = others.select(fromExclusive, toInclusive, cancellationCheck);
                 if (own != lastLabelled || found != lastExported) {
                     Stream<Series> added =
                             found.series().stream()

@@ -4,7 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.ArrivalListener;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -127,10 +127,11 @@ public record WithoutOwnSeries(SeriesSource all) implements SeriesSource {
 
         @Override
         @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
-            Selection found = selector.select(fromExclusive, toInclusive, patience);
-            Selection ofJob = targets.select(fromExclusive, toInclusive, patience);
+            Selection found = selector.select(fromExclusive, toInclusive, cancellationCheck);
+            Selection ofJob = targets.select(fromExclusive, toInclusive, cancellationCheck);
             lock.lock();
             try {
                 List<Labels> now = scrapedTargets(ofJob, fromExclusive, toInclusive);

@@ -48,8 +48,8 @@ final class HiddenLabelsTest {
                                 new EngineMetrics(new PrometheusRegistry()))
                         .forTenant(Scope.of("tenant", "shop"));
         var copies = new ArrayList<WeakReference<Labels>>();
-        Engine.Wishes watching =
-                Engine.Wishes.none()
+        Engine.QueryOptions watching =
+                Engine.QueryOptions.none()
                         .withView(series -> {
                             copies.add(new WeakReference<>(series.labels()));
                             return series;

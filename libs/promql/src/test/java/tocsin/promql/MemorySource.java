@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.histogram.Histograms;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
@@ -121,7 +121,8 @@ public final class MemorySource implements SeriesSource {
             private Selection selection = Selection.EMPTY;
 
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience) {
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck) {
                 if (seen != births) {
                     List<Series> found = new ArrayList<>();
                     series.values().stream()

@@ -13,7 +13,7 @@ import tocsin.labels.Scope;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.eval.QueryException;
@@ -104,8 +104,8 @@ final class ScopedQueriesTest {
     @Test
     void aConfinedSourceGivesNoOtherSeries() {
         assertConfines((query, scope) -> {
-            engine.confinedTo(scope).instant(query, END, Wishes.none());
-            engine.forRulesOf(scope).range(query, START, END, 120_000, Wishes.none());
+            engine.confinedTo(scope).instant(query, END, QueryOptions.none());
+            engine.forRulesOf(scope).range(query, START, END, 120_000, QueryOptions.none());
         });
     }
 
@@ -120,8 +120,9 @@ final class ScopedQueriesTest {
             }
             ScopedSelectors.requireConfinable(expr, scope);
             engine.instant(
-                    Printer.print(ScopedSelectors.restrict(expr, scope)), END, Wishes.none());
-            engine.instant(Printer.print(ScopedSelectors.replace(expr, scope)), END, Wishes.none());
+                    Printer.print(ScopedSelectors.restrict(expr, scope)), END, QueryOptions.none());
+            engine.instant(
+                    Printer.print(ScopedSelectors.replace(expr, scope)), END, QueryOptions.none());
         });
     }
 

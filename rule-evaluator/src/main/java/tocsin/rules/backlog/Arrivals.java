@@ -94,7 +94,7 @@ public final class Arrivals implements ArrivalListener {
         lastReceived = now;
         Runnable waiting = onNextReceived.get();
         if (waiting != null && onNextReceived.compareAndSet(waiting, null)) {
-            loop.surely(waiting);
+            loop.executeUnbounded(waiting);
         }
         onAge.accept(now.toEpochMilli() - Math.max(0, oldest));
     }
@@ -159,7 +159,7 @@ public final class Arrivals implements ArrivalListener {
 
     private void announce() {
         if (!announced.get() && announced.compareAndSet(false, true)) {
-            loop.surely(onLate);
+            loop.executeUnbounded(onLate);
         }
     }
 

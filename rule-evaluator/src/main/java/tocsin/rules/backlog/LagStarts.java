@@ -89,6 +89,7 @@ final class LagStarts {
     }
 
     private void write(Fingerprint series, Optional<Instant> since) {
-        loop.surely(() -> MapWrites.put(map, series.toString(), new LagStart(since, loop.now())));
+        loop.executeUnbounded(
+                () -> MapWrites.put(map, series.toString(), new LagStart(since, loop.now())));
     }
 }

@@ -157,7 +157,7 @@ final class ResultWriter {
                         });
         var _ =
                 settled.thenRun(() ->
-                        loop.surely(() -> {
+                        loop.executeUnbounded(() -> {
                             timeout.cancel();
                             remainingWait = remainingWait.minusNanos(loop.monotonicNanos() - start);
                             finish(writes, receipts);

@@ -129,7 +129,7 @@ final class RuleRun {
         rule.state()
                 .history()
                 .add(EvaluationHistory.Evaluation.skipped(tick.slot(), started, reason));
-        context.loop().surely(done);
+        context.loop().executeUnbounded(done);
     }
 
     private void query(Optional<String> share, Runnable finished, Executor inTurn) {

@@ -33,14 +33,14 @@ public final class RuleTasks {
     /// @param step returns what is to run on the loop afterwards
     void run(boolean isOfCopy, Supplier<Runnable> step) {
         if (!isOfCopy) {
-            io.execute(() -> loop.surely(step.get()));
+            io.execute(() -> loop.executeUnbounded(step.get()));
             return;
         }
         Batch batch = collecting;
         if (batch == null) {
             batch = new Batch();
             collecting = batch;
-            loop.surely(batch::start);
+            loop.executeUnbounded(batch::start);
         }
         batch.waiting.add(step);
     }
@@ -72,7 +72,7 @@ public final class RuleTasks {
                     results.add(step.get());
                 }
             } finally {
-                loop.surely(this::workerEnded);
+                loop.executeUnbounded(this::workerEnded);
             }
         }
 
@@ -87,7 +87,7 @@ public final class RuleTasks {
         /// Each is a task of its own, so that one that fails takes no other with it.
         private void deliver() {
             for (var result = results.poll(); result != null; result = results.poll()) {
-                loop.surely(result);
+                loop.executeUnbounded(result);
             }
         }
     }

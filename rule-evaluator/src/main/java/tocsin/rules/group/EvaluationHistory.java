@@ -27,8 +27,8 @@ public final class EvaluationHistory {
             int seriesOut,
             String error,
             String skipped) {
-        public static Evaluation skipped(Instant due, Instant at, String why) {
-            return new Evaluation(due, at, Duration.ZERO, OptionalLong.empty(), 0, "", why);
+        public static Evaluation skipped(Instant due, Instant at, String reason) {
+            return new Evaluation(due, at, Duration.ZERO, OptionalLong.empty(), 0, "", reason);
         }
     }
 

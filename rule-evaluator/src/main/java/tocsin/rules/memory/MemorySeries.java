@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.SampleSink;
 
@@ -98,7 +98,8 @@ public final class MemorySeries implements SeriesSource, SampleSink {
         }
 
         @Override
-        public Selection select(long fromExclusive, long toInclusive, Patience patience) {
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck) {
             long now = name == null ? allBirths : births.getOrDefault(name, 0L);
             if (now != seen) {
                 seen = now;

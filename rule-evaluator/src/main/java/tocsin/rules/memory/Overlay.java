@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 
@@ -55,10 +55,11 @@ public final class Overlay implements SeriesSource {
 
         @Override
         @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
-            Selection old = below.select(fromExclusive, toInclusive, patience);
-            Selection fromReplay = above.select(fromExclusive, toInclusive, patience);
+            Selection old = below.select(fromExclusive, toInclusive, cancellationCheck);
+            Selection fromReplay = above.select(fromExclusive, toInclusive, cancellationCheck);
             if (old == lastBelow && fromReplay == lastAbove) {
                 return last;
             }

@@ -170,11 +170,11 @@ public final class EmbeddedStoreExpressions implements Expressions, SourceDirect
         @Override
         public Answer answerAgain(long at, List<ToLongFunction<Labels>> firstUnseen)
                 throws EvaluationException {
-            Engine.Wishes wishes = Engine.Wishes.none();
+            Engine.QueryOptions queryOptions = Engine.QueryOptions.none();
             if (!firstUnseen.isEmpty()) {
-                wishes = wishes.withView(series -> Before.of(series, firstUnseen));
+                queryOptions = queryOptions.withView(series -> Before.of(series, firstUnseen));
             }
-            return query.unshared().answerWith(at, wishes);
+            return query.unshared().answerWith(at, queryOptions);
         }
 
         @Override

@@ -135,7 +135,7 @@ public final class PromqlExpressions implements Expressions {
 
         @Override
         public Answer answer(long atMillis) throws EvaluationException {
-            return answerWith(atMillis, Engine.Wishes.none());
+            return answerWith(atMillis, Engine.QueryOptions.none());
         }
 
         @Override
@@ -160,8 +160,9 @@ public final class PromqlExpressions implements Expressions {
             return new Compiled(alone, alone, selectors);
         }
 
-        Answer answerWith(long atMillis, Engine.Wishes wishes) throws EvaluationException {
-            Result result = instant(prepared, atMillis, wishes);
+        Answer answerWith(long atMillis, Engine.QueryOptions queryOptions)
+                throws EvaluationException {
+            Result result = instant(prepared, atMillis, queryOptions);
             long read = result.stats().samplesRead();
             // Samples read by a shared subexpression are not counted.
             boolean known = read > 0 || prepared.equals(alone);
@@ -171,13 +172,13 @@ public final class PromqlExpressions implements Expressions {
 
         @Override
         public boolean hasData(long atMillis) throws EvaluationException {
-            return instant(alone, atMillis, Engine.Wishes.none()).stats().samplesRead() > 0;
+            return instant(alone, atMillis, Engine.QueryOptions.none()).stats().samplesRead() > 0;
         }
 
-        private static Result instant(Prepared of, long atMillis, Engine.Wishes wishes)
+        private static Result instant(Prepared of, long atMillis, Engine.QueryOptions queryOptions)
                 throws EvaluationException {
             try {
-                return of.instant(atMillis, wishes);
+                return of.instant(atMillis, queryOptions);
             } catch (QueryException e) {
                 throw new EvaluationException(String.valueOf(e.getMessage()), e);
             }

@@ -4,7 +4,7 @@ import tocsin.labels.Matcher;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 
@@ -45,7 +45,8 @@ final class ReadAhead implements SeriesSource {
         }
 
         @Override
-        public Selection select(long fromExclusive, long toInclusive, Patience patience)
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException {
             long step = toInclusive > previousTo ? toInclusive - previousTo : 0;
             previousTo = toInclusive;
@@ -56,7 +57,7 @@ final class ReadAhead implements SeriesSource {
             long until = Math.min(endMillis, toInclusive + steps * step);
             if (until > toInclusive) {
                 try {
-                    held = selector.select(fromExclusive, until, charging(patience));
+                    held = selector.select(fromExclusive, until, charging(cancellationCheck));
                     heldFrom = fromExclusive;
                     heldTo = until;
                     return held;
@@ -66,12 +67,12 @@ final class ReadAhead implements SeriesSource {
                     steps /= 4;
                 }
             }
-            return selector.select(fromExclusive, toInclusive, patience);
+            return selector.select(fromExclusive, toInclusive, cancellationCheck);
         }
 
         /// The samples outlive the evaluation, so they do not count against its memory.
-        private Patience charging(Patience evaluation) {
-            return new Patience() {
+        private CancellationCheck charging(CancellationCheck evaluation) {
+            return new CancellationCheck() {
                 @Override
                 public void spend(long work) {
                     evaluation.spend(work);

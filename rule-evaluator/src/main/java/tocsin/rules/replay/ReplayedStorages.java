@@ -38,27 +38,28 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
             Expressions expressions, BoundedResults results, TemplateExpander templates) {}
 
     ReplayedStorages(
-            RuleReplay.Parts parts,
+            RuleReplay.Dependencies dependencies,
             Function<RuleGroupSpec, SeriesSource> historyOf,
             long endMillis) {
         this.historyOf = historyOf;
-        parts.groups().stream()
+        dependencies.groups().stream()
                 .collect(Collectors.groupingBy(historyOf))
                 .forEach((history, groups) ->
-                        storages.put(history, open(parts, history, groups, endMillis)));
+                        storages.put(history, open(dependencies, history, groups, endMillis)));
         fallback =
                 storages.computeIfAbsent(
-                        parts.history(), history -> open(parts, history, List.of(), endMillis));
+                        dependencies.history(),
+                        history -> open(dependencies, history, List.of(), endMillis));
     }
 
     private static Storage open(
-            RuleReplay.Parts parts,
+            RuleReplay.Dependencies dependencies,
             SeriesSource history,
             List<RuleGroupSpec> groups,
             long endMillis) {
         Map<String, List<String>> recorded = RecordedMetrics.of(groups);
         Set<String> names = recorded.keySet();
-        Engine.Limits limits = parts.limits();
+        Engine.Limits limits = dependencies.limits();
         var written = new MemorySeries();
         SeriesSource stored =
                 history instanceof RemoteSource
@@ -69,23 +70,24 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
                         new AttributedSeries(
                                 new Overlay(stored, written, names),
                                 AttributedSeries.lookupOf(history)),
-                        parts.options(),
+                        dependencies.options(),
                         limits,
                         new EngineMetrics(new PrometheusRegistry()));
         if (isEmbeddedStore(history)) {
             var settings =
                     new ConstantLabelFinder.Settings(
-                            true, parts.settings().externalLabels(), recorded);
+                            true, dependencies.settings().externalLabels(), recorded);
             engine = engine.ignoring(new ConstantLabelFinder(history, () -> settings));
         }
         return new Storage(
                 new WindowedExpressions(engine, history, names, endMillis, limits.plans()),
                 new BoundedResults(written, limits.evaluations().budget().pool(MemoryUse.SERIES)),
-                parts.templating()
+                dependencies
+                        .templating()
                         .of(
                                 engine,
-                                parts.settings().externalUrl(),
-                                parts.settings().externalLabels()));
+                                dependencies.settings().externalUrl(),
+                                dependencies.settings().externalLabels()));
     }
 
     private static boolean isEmbeddedStore(SeriesSource history) {

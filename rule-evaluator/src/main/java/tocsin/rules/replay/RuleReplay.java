@@ -42,7 +42,7 @@ public final class RuleReplay {
     /// The inputs of a replay.
     ///
     /// @param history the stored samples
-    public record Parts(
+    public record Dependencies(
             SeriesSource history,
             List<RuleGroupSpec> groups,
             RuleSettings settings,
@@ -61,7 +61,7 @@ public final class RuleReplay {
     ///
     /// @param end the latest evaluation time
     /// @param alerts called on the loop
-    public RuleReplay(VirtualLoop loop, Parts parts, Instant end, AlertSink alerts) {
+    public RuleReplay(VirtualLoop loop, Dependencies parts, Instant end, AlertSink alerts) {
         this(loop, parts, _ -> parts.history(), end, alerts);
     }
 
@@ -70,7 +70,7 @@ public final class RuleReplay {
     /// @param historyOf the stored samples of a group; the same instance for the same storage
     public RuleReplay(
             VirtualLoop loop,
-            Parts parts,
+            Dependencies parts,
             Function<RuleGroupSpec, SeriesSource> historyOf,
             Instant end,
             AlertSink alerts) {
@@ -82,7 +82,7 @@ public final class RuleReplay {
     /// @param first those of `parts` that run until [#use] is called
     public RuleReplay(
             VirtualLoop loop,
-            Parts parts,
+            Dependencies parts,
             Function<RuleGroupSpec, SeriesSource> historyOf,
             List<RuleGroupSpec> first,
             Instant end,
@@ -120,7 +120,8 @@ public final class RuleReplay {
         updated.join();
     }
 
-    private static Duration reach(Parts parts, Function<RuleGroupSpec, SeriesSource> historyOf) {
+    private static Duration reach(
+            Dependencies parts, Function<RuleGroupSpec, SeriesSource> historyOf) {
         double most = 0;
         for (RuleGroupSpec group : parts.groups()) {
             if (historyOf.apply(group) instanceof OpaqueSource) {
@@ -128,7 +129,7 @@ public final class RuleReplay {
             }
             for (RuleSpec rule : group.rules()) {
                 var expr = Parser.parse(rule.expression(), parts.options().parser());
-                most = Math.max(most, Reach.seconds(expr, parts.options().lookback()));
+                most = Math.max(most, ReplayLookback.seconds(expr, parts.options().lookback()));
             }
         }
         return Duration.ofSeconds((long) Math.min(most, FOR_EVER)).plus(SPARE);

@@ -126,10 +126,11 @@ public final class WindowedExpressions implements Expressions {
         if (history instanceof RemoteSource) {
             // A prepared query would keep the samples of its last range.
             return (from, to, step) ->
-                    samples(engine.range(text, from, to, step, Engine.Wishes.none()));
+                    samples(engine.range(text, from, to, step, Engine.QueryOptions.none()));
         }
         Prepared prepared = engine.prepare(text);
-        return (from, to, step) -> samples(prepared.range(from, to, step, Engine.Wishes.none()));
+        return (from, to, step) ->
+                samples(prepared.range(from, to, step, Engine.QueryOptions.none()));
     }
 
     private static List<Sample> samples(Result result) throws EvaluationException {

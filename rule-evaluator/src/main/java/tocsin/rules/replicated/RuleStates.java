@@ -61,7 +61,7 @@ public final class RuleStates {
 
     /// The map is still notifying its watchers, so the write follows in a task of its own.
     private void writeBack(RuleAlertKey key, RuleAlert incoming, RuleAlert own) {
-        loop.surely(() -> {
+        loop.executeUnbounded(() -> {
             if (map.get(key).equals(Optional.of(incoming))) {
                 put(key.rule(), own);
             }

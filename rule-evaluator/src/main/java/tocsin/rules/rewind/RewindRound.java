@@ -201,7 +201,7 @@ final class RewindRound {
             try {
                 cursor.rewind.step(slot);
             } finally {
-                context.loop().surely(() -> stepped(cursor, last));
+                context.loop().executeUnbounded(() -> stepped(cursor, last));
             }
         });
     }

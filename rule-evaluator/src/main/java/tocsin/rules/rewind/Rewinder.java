@@ -280,7 +280,7 @@ public final class Rewinder {
                     try {
                         step.run();
                     } finally {
-                        loop.surely(() -> {
+                        loop.executeUnbounded(() -> {
                             steps.remove();
                             if (!steps.isEmpty()) {
                                 runStep();

@@ -94,14 +94,14 @@ final class CatchUpPlanner {
         Instant last = Instants.later(known, plannedTo);
         Instant from = last.equals(Instant.MIN) ? loadedAfter : last;
         List<Instant> missed =
-                slots.between(from, end, context.settings().operation().mostCaughtUp() + 1);
+                slots.between(from, end, context.settings().operation().maxCatchUp() + 1);
         return recover(missed, skipTooOld(from, missed.isEmpty() ? end : missed.getFirst()));
     }
 
     private List<Tick> toRepeat(Instant restoredTo, int minimum, Instant end) {
         RuleSettings.Operation operation = context.settings().operation();
         RuleGroupMark mark = context.progress().of(group.key()).orElse(null);
-        Instant oldest = end.minus(group.interval().multipliedBy(operation.mostCaughtUp() + 2L));
+        Instant oldest = end.minus(group.interval().multipliedBy(operation.maxCatchUp() + 2L));
         if (mark == null
                 || operation.downtime() != RuleSettings.Downtime.RECHECK
                 || !mark.slot().isBefore(end)
@@ -172,7 +172,7 @@ final class CatchUpPlanner {
             if (step > 0 && left % step == 0) {
                 ticks.add(Tick.caughtUp(missed.get(i), left > 0));
             } else {
-                letGo(missed.get(i));
+                markSkipped(missed.get(i));
             }
         }
     }
@@ -202,7 +202,7 @@ final class CatchUpPlanner {
     }
 
     /// Skips a missed evaluation for lack of time.
-    void letGo(Instant slot) {
+    void markSkipped(Instant slot) {
         unpublished.add(tick(slot, Kind.LET_GO));
         context.metrics().iterations(group.spec().key(), 1, 1);
     }

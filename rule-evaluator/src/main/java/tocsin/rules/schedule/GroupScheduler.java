@@ -447,7 +447,7 @@ final class GroupScheduler
     private boolean isCatchingUp() {
         return catchingUp
                 && overruns < SLOW_AFTER_OVERRUNS
-                && due.size() < context.settings().operation().mostCaughtUp();
+                && due.size() < context.settings().operation().maxCatchUp();
     }
 
     private void startNext() {
@@ -642,7 +642,7 @@ final class GroupScheduler
         if (catchUpTime.compareTo(context.timing().catchUpBudget()) > 0 && due.size() > 1) {
             Instant from = due.element().slot();
             while (due.size() > 1) {
-                planner.letGo(due.remove().slot());
+                planner.markSkipped(due.remove().slot());
             }
             group.rules().forEach(rule -> rewinder.rewind(rule, from));
         }

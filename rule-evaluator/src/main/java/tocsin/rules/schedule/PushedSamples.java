@@ -87,7 +87,7 @@ final class PushedSamples implements LateSamples {
         this.rewinder = new Rewinder(context, groups, statuses, arrivals, settle::get, this);
         this.isolation = new Isolation(context, cluster, arrivals, rewinder::markAll);
         this.resumesAt = loop.monotonicNanos();
-        cluster.watch(() -> loop.surely(this::onMembersChanged));
+        cluster.watch(() -> loop.executeUnbounded(this::onMembersChanged));
     }
 
     Rewinder rewinder() {

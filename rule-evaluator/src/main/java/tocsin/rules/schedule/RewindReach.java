@@ -64,7 +64,7 @@ final class RewindReach implements RewindableGroup.Reach {
     public Instant horizon() {
         Duration reach =
                 group.interval()
-                        .multipliedBy(context.settings().operation().mostCaughtUp())
+                        .multipliedBy(context.settings().operation().maxCatchUp())
                         .plus(timer.settle());
         return context.loop()
                 .now()

@@ -95,7 +95,7 @@ public final class RuleManager {
                         new PushedSamples(dependencies, context, groups));
         this.balancer = new Balancer(context, members);
         this.drift = new ConfigDrift(context, members);
-        dependencies.ownership().watch(() -> loop.surely(this::refreshSoon));
+        dependencies.ownership().watch(() -> loop.executeUnbounded(this::refreshSoon));
         assignments.watch(this::refreshSoon);
         members.watch(this::refreshSoon);
         context.progress().watch(this::onProgress);
@@ -110,7 +110,7 @@ public final class RuleManager {
         }
         refreshScheduled = true;
         context.loop()
-                .surely(() -> {
+                .executeUnbounded(() -> {
                     refreshScheduled = false;
                     groups.values().forEach(GroupScheduler::refresh);
                     if (!polling) {
@@ -200,7 +200,7 @@ public final class RuleManager {
     /// Sets the hash of the routing configuration, which members compare with each other.
     public void routingLoaded(long hash) {
         context.loop()
-                .surely(() -> {
+                .executeUnbounded(() -> {
                     members.routingLoaded(hash);
                     if (!polling) {
                         poll();
@@ -210,7 +210,7 @@ public final class RuleManager {
 
     /// Limits the rules of each team from now on.
     public void limit(Quotas quotas) {
-        context.loop().surely(() -> context.teamQueries().limit(quotas));
+        context.loop().executeUnbounded(() -> context.teamQueries().limit(quotas));
     }
 
     /// The number of rules whose queries are running on this member, for each team that has any.
@@ -292,13 +292,13 @@ public final class RuleManager {
     /// Replaces the `for` timers that are to be continued from another rule engine. Each takes
     /// effect when this member next evaluates its rule.
     public void inherit(List<InheritedTimer> timers) {
-        context.loop().surely(() -> context.alerting().inherit(timers));
+        context.loop().executeUnbounded(() -> context.alerting().inherit(timers));
     }
 
     /// Sets how long after its time a group on a remote storage is evaluated, so that the storage
     /// has ingested that time's samples. The function must not block, and its results may change.
     public void awaitIngestion(Function<RuleGroupSpec, Duration> delay) {
-        context.loop().surely(() -> shared.samples().awaitIngestion(delay));
+        context.loop().executeUnbounded(() -> shared.samples().awaitIngestion(delay));
     }
 
     private void replaceGroups(Map<String, RuleGroup> loaded) {

@@ -217,7 +217,7 @@ final class StorageOutage {
         context.io()
                 .execute(() -> {
                     Optional<String> error = unlessUnexpected(query);
-                    loop.surely(() -> then.accept(error));
+                    loop.executeUnbounded(() -> then.accept(error));
                 });
     }
 

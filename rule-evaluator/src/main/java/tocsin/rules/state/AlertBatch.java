@@ -52,7 +52,7 @@ public final class AlertBatch {
     void add(
             Labels labels,
             Labels annotations,
-            Sender.Kind kind,
+            IncidentDiff.Kind kind,
             LedgerEntry entry,
             Instant updatedAt) {
         // With clock skew, a start or an end can be in the future.

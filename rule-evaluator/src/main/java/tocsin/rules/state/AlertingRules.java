@@ -14,10 +14,10 @@ import tocsin.rules.group.Rule;
 import tocsin.rules.group.RuleGroup;
 import tocsin.rules.replicated.AlertTimeline.Episode;
 import tocsin.rules.replicated.AlertTimelines;
-import tocsin.rules.replicated.Ledger;
 import tocsin.rules.replicated.LedgerEntry;
 import tocsin.rules.replicated.RuleAlerts;
 import tocsin.rules.replicated.RuleStates;
+import tocsin.rules.replicated.SentIncidents;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,7 +35,7 @@ import java.util.function.Supplier;
 public final class AlertingRules {
     private final RuleStates states;
     private final AlertTimelines timelines;
-    private final Ledger ledger;
+    private final SentIncidents ledger;
     private final RuleMemory memory;
     private final Supplier<RuleSettings> settings;
     private final ClockSkewGuard skewGuard = new ClockSkewGuard();
@@ -44,7 +44,7 @@ public final class AlertingRules {
     public AlertingRules(
             RuleStates states,
             AlertTimelines timelines,
-            Ledger ledger,
+            SentIncidents ledger,
             RuleMemory memory,
             Supplier<RuleSettings> settings) {
         this.states = states;
@@ -181,7 +181,7 @@ public final class AlertingRules {
         Comparison comparison =
                 comparison(
                         rule,
-                        quiet ? Sender.Occasion.CATCH_UP : Sender.Occasion.EVALUATION,
+                        quiet ? IncidentDiff.Occasion.CATCH_UP : IncidentDiff.Occasion.EVALUATION,
                         tick.slot(),
                         tick.settle(),
                         tick.isPast(),
@@ -232,7 +232,7 @@ public final class AlertingRules {
 
     private Comparison comparison(
             Rule rule,
-            Sender.Occasion occasion,
+            IncidentDiff.Occasion occasion,
             Instant at,
             Duration settle,
             boolean missed,
@@ -245,7 +245,7 @@ public final class AlertingRules {
                         ? pushed.tolerance()
                         : Duration.ZERO;
         var situation =
-                new Sender.Situation(
+                new IncidentDiff.Situation(
                         occasion,
                         at,
                         states.now().minus(settle),
@@ -287,7 +287,7 @@ public final class AlertingRules {
                                 batch.add(
                                         alert.labels(),
                                         alert.annotations(),
-                                        Sender.Kind.OPEN,
+                                        IncidentDiff.Kind.OPEN,
                                         entry,
                                         confirms ? tick.slot() : entry.lastConfirmed(alert)));
             }
@@ -308,7 +308,7 @@ public final class AlertingRules {
                     batch.add(
                             alert.labels(),
                             alert.annotations(),
-                            Sender.Kind.RESOLVED,
+                            IncidentDiff.Kind.RESOLVED,
                             entry.with(new LedgerEntry.Closed(now, false), now),
                             now);
                 }
@@ -356,7 +356,7 @@ public final class AlertingRules {
         Comparison comparison =
                 comparison(
                         rule,
-                        Sender.Occasion.REWIND,
+                        IncidentDiff.Occasion.REWIND,
                         refold.last(),
                         Duration.ZERO,
                         /* missed= */ false,

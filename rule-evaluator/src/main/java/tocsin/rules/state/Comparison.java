@@ -8,9 +8,9 @@ import tocsin.rules.group.Rule;
 import tocsin.rules.replicated.AlertTimeline.Episode;
 import tocsin.rules.replicated.AlertTimeline.Span;
 import tocsin.rules.replicated.AlertTimelines;
-import tocsin.rules.replicated.Ledger;
 import tocsin.rules.replicated.LedgerEntry;
 import tocsin.rules.replicated.RuleAlerts;
+import tocsin.rules.replicated.SentIncidents;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/// Runs the [Sender] for the alerts of one rule, updates the ledger, and collects what is due in a
-/// batch. Confined to the rules loop.
+/// Runs the [IncidentDiff] for the alerts of one rule, updates the ledger, and collects what is due
+/// in a batch. Confined to the rules loop.
 final class Comparison {
-    private final Ledger ledger;
+    private final SentIncidents ledger;
     private final AlertTimelines timelines;
     private final Rule rule;
-    private final Sender.Situation situation;
+    private final IncidentDiff.Situation situation;
     private final Duration settle;
     private final Duration resendDelay;
     private final OverdueInputs inputs;
@@ -39,10 +39,10 @@ final class Comparison {
     private final boolean keepsAlive;
 
     Comparison(
-            Ledger ledger,
+            SentIncidents ledger,
             AlertTimelines timelines,
             Rule rule,
-            Sender.Situation situation,
+            IncidentDiff.Situation situation,
             Duration settle,
             Duration resendDelay,
             LateSamples late,
@@ -56,12 +56,12 @@ final class Comparison {
         this.resendDelay = resendDelay;
         this.inputs = inputs;
         this.batch = batch;
-        boolean rewound = situation.occasion() == Sender.Occasion.REWIND;
+        boolean rewound = situation.occasion() == IncidentDiff.Occasion.REWIND;
         boolean awaitsRewind = !rewound && late.awaitsRewind(rule);
         this.superseded = alert -> awaitsRewind || (!rewound && late.isContested(rule, alert));
         this.inMajority = late.isInMajority();
         this.keepsAlive =
-                situation.occasion() != Sender.Occasion.CATCH_UP
+                situation.occasion() != IncidentDiff.Occasion.CATCH_UP
                         && rule.state().keepAlive(situation.at(), resendDelay);
     }
 
@@ -111,11 +111,11 @@ final class Comparison {
             RuleAlert alert, Map<Instant, AlertResult> results, Predicate<LedgerEntry> inDoubt) {
         Fingerprint id = alert.labels().fingerprint();
         List<LedgerEntry> entries = ledger.of(rule.key(), id);
-        Sender.Input input =
-                superseded.test(id) ? Sender.Input.SUPERSEDED : inputs.of(alert.labels());
+        IncidentDiff.Input input =
+                superseded.test(id) ? IncidentDiff.Input.SUPERSEDED : inputs.of(alert.labels());
         RuleAlert after = alert;
-        for (Sender.Message message :
-                Sender.decide(fold(alert, entries), entries, input, situation)) {
+        for (IncidentDiff.Message message :
+                IncidentDiff.decide(fold(alert, entries), entries, input, situation)) {
             LedgerEntry entry = message.entry();
             boolean changed = ledger.put(rule.key(), id, entry);
             if (changed
@@ -132,7 +132,7 @@ final class Comparison {
             boolean provisional =
                     !changed && entry.isOpen() && rule.readsPushedSamples() && !inMajority;
             boolean repeated =
-                    situation.occasion() != Sender.Occasion.CATCH_UP
+                    situation.occasion() != IncidentDiff.Occasion.CATCH_UP
                             && (inDoubt.test(entry) || isDue(alert, entry, provisional));
             if (changed || repeated) {
                 AlertResult result = results.get(entry.id());
@@ -152,17 +152,17 @@ final class Comparison {
     }
 
     /// To the sender, an alert that stays open for a silent source has never stopped firing.
-    private Sender.Fold fold(RuleAlert alert, List<LedgerEntry> entries) {
+    private IncidentDiff.Fold fold(RuleAlert alert, List<LedgerEntry> entries) {
         if (inputs.silent().contains(alert.labels())
                 && situation.tolerance().isPositive()
                 && !RuleAlerts.isFiring(alert)
                 && !entries.isEmpty()
                 && entries.getLast().isOpen()) {
             Instant start = entries.getLast().start();
-            return new Sender.Fold(
+            return new IncidentDiff.Fold(
                     Optional.of(new AlertState.Firing(start, start, Optional.empty())), List.of());
         }
-        return new Sender.Fold(alert.state(), ended(alert, entries));
+        return new IncidentDiff.Fold(alert.state(), ended(alert, entries));
     }
 
     /// The incidents that have ended. Only a rewind can find one before the last in the ledger.
@@ -176,7 +176,7 @@ final class Comparison {
             ended.removeIf(other -> other.end().isAfter(last.start()));
             ended.add(last);
         }
-        if (situation.occasion() != Sender.Occasion.REWIND && !entries.isEmpty()) {
+        if (situation.occasion() != IncidentDiff.Occasion.REWIND && !entries.isEmpty()) {
             ended.removeIf(incident -> !incident.end().isAfter(entries.getLast().start()));
         }
         return ended;

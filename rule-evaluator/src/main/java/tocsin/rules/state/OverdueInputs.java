@@ -121,11 +121,11 @@ public record OverdueInputs(
         return keptOpen.isEmpty() ? this : new OverdueInputs(alerts, arriving, summary, keptOpen);
     }
 
-    Sender.Input of(Labels alert) {
+    IncidentDiff.Input of(Labels alert) {
         if (arriving.contains(alert)) {
-            return Sender.Input.ARRIVING;
+            return IncidentDiff.Input.ARRIVING;
         }
-        return alerts.contains(alert) ? Sender.Input.OVERDUE : Sender.Input.COMPLETE;
+        return alerts.contains(alert) ? IncidentDiff.Input.OVERDUE : IncidentDiff.Input.COMPLETE;
     }
 
     /// The times of [InputSeries], for several series together.

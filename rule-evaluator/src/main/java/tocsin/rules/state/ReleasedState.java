@@ -8,10 +8,10 @@ import tocsin.rules.group.Rule;
 import tocsin.rules.replicated.AlertTimeline;
 import tocsin.rules.replicated.AlertTimeline.Span;
 import tocsin.rules.replicated.AlertTimelines;
-import tocsin.rules.replicated.Ledger;
 import tocsin.rules.replicated.LedgerEntry;
 import tocsin.rules.replicated.RuleAlerts;
 import tocsin.rules.replicated.RuleStates;
+import tocsin.rules.replicated.SentIncidents;
 
 import java.time.Instant;
 import java.util.List;
@@ -29,7 +29,7 @@ final class ReleasedState {
             RuleSpec.Alerting spec,
             RuleStates states,
             AlertTimelines timelines,
-            Ledger ledger) {
+            SentIncidents ledger) {
         String key = rule.key();
         timelines
                 .of(key)
@@ -107,7 +107,7 @@ final class ReleasedState {
                 });
     }
 
-    private static void close(Ledger ledger, String rule, Fingerprint alert, Span incident) {
+    private static void close(SentIncidents ledger, String rule, Fingerprint alert, Span incident) {
         var closed = new LedgerEntry.Closed(incident.end(), false);
         List<LedgerEntry> known =
                 ledger.of(rule, alert).stream().filter(entry -> entry.overlaps(incident)).toList();

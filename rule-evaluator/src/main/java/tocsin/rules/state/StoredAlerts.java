@@ -11,10 +11,10 @@ import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.group.Rule;
 import tocsin.rules.group.RuleGroup;
 import tocsin.rules.replicated.AlertTimelines;
-import tocsin.rules.replicated.Ledger;
 import tocsin.rules.replicated.LedgerEntry;
 import tocsin.rules.replicated.RuleAlerts;
 import tocsin.rules.replicated.RuleStates;
+import tocsin.rules.replicated.SentIncidents;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -35,11 +35,11 @@ import java.util.stream.Stream;
 public final class StoredAlerts {
     private final RuleStates states;
     private final AlertTimelines timelines;
-    private final Ledger ledger;
+    private final SentIncidents ledger;
     private Set<String> loadedKeys = Set.of();
     private List<RuleGroup> loadedGroups = List.of();
 
-    public StoredAlerts(RuleStates states, AlertTimelines timelines, Ledger ledger) {
+    public StoredAlerts(RuleStates states, AlertTimelines timelines, SentIncidents ledger) {
         this.ledger = ledger;
         this.states = states;
         this.timelines = timelines;

@@ -88,7 +88,8 @@ final class ExpressionChecks {
 
     private List<Parsed> got(ExpressionCheck check) {
         long at = test.start().plus(check.evalTime()).toEpochMilli();
-        Result.Value value = engine.instant(check.expression(), at, Engine.Wishes.none()).value();
+        Result.Value value =
+                engine.instant(check.expression(), at, Engine.QueryOptions.none()).value();
         return switch (value) {
             case Result.Value.Vector(var samples) ->
                     samples.stream()

@@ -64,7 +64,7 @@ public final class RuleTestRun {
     /// The dependencies of a run.
     ///
     /// @param onward creates the destination of a test's alerts
-    public record Surroundings(
+    public record Dependencies(
             EngineOptions options,
             Templating templating,
             BiFunction<Test, VirtualLoop, Onward> onward) {}
@@ -104,7 +104,7 @@ public final class RuleTestRun {
     }
 
     private RuleTestRun(
-            RuleTestFile file, Test test, List<RuleGroupSpec> groups, Surroundings with) {
+            RuleTestFile file, Test test, List<RuleGroupSpec> groups, Dependencies with) {
         this.file = file;
         this.test = test;
         this.loop = new VirtualLoop(test.start());
@@ -135,7 +135,7 @@ public final class RuleTestRun {
         }
     }
 
-    private RuleBench bench(List<RuleGroupSpec> groups, Surroundings with) {
+    private RuleBench bench(List<RuleGroupSpec> groups, Dependencies with) {
         var dependencies =
                 new RuleDependencies(
                         loop,
@@ -166,7 +166,7 @@ public final class RuleTestRun {
     ///
     /// @return the failed assertions
     public static List<Failure> run(
-            RuleTestFile file, Test test, List<RuleGroupSpec> groups, Surroundings with) {
+            RuleTestFile file, Test test, List<RuleGroupSpec> groups, Dependencies with) {
         return run(file, test, groups, with, _ -> {});
     }
 
@@ -175,7 +175,7 @@ public final class RuleTestRun {
             RuleTestFile file,
             Test test,
             List<RuleGroupSpec> groups,
-            Surroundings with,
+            Dependencies with,
             Consumer<SeriesSource> inspect) {
         try {
             var run = new RuleTestRun(file, test, groups, with);

@@ -11,7 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
 import tocsin.promql.eval.CountingSource;
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.eval.Prepared;
@@ -138,7 +138,7 @@ final class SharingTest {
 
     private static String answer(Prepared query, long at) {
         try {
-            Result.Value value = query.instant(at, Wishes.none()).value();
+            Result.Value value = query.instant(at, QueryOptions.none()).value();
             return value instanceof Result.Value.Vector(var samples)
                     ? samples.stream().map(Result.Sample::toString).sorted().toList().toString()
                     : value.toString();

@@ -7,7 +7,7 @@ import org.roaringbitmap.RoaringBitmap;
 import tocsin.durable.NewerFormatException;
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.block.BlockVerifier.Depth;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.chunk.Chunk;
@@ -136,7 +136,7 @@ public final class Block {
     /// @return the number of series affected
     public int delete(List<ValueTest> tests, long from, long to) throws IOException {
         var intervals = new HashMap<Long, Tombstones.Interval>();
-        for (BlockSeries series : find(tests, Patience.ENDLESS)) {
+        for (BlockSeries series : find(tests, CancellationCheck.ENDLESS)) {
             series.interval(from, to).ifPresent(found -> intervals.put(series.id(), found));
         }
         if (!intervals.isEmpty()) {
@@ -229,19 +229,19 @@ public final class Block {
     }
 
     /// The ids of the series that pass all tests.
-    private RoaringBitmap matching(List<ValueTest> tests, Patience patience)
+    private RoaringBitmap matching(List<ValueTest> tests, CancellationCheck cancellationCheck)
             throws CorruptDataException {
         BlockIndex current = index;
         try {
             if (current.hasPostings()) {
-                return Search.matching(current, tests, patience);
+                return Search.matching(current, tests, cancellationCheck);
             }
         } catch (UncheckedIOException | InternalError e) {
             skipOrThrow(Objects.requireNonNullElse(e.getCause(), e));
         }
         var ids = new RoaringBitmap();
         for (int id : current.all()) {
-            patience.spend(SERIES);
+            cancellationCheck.spend(SERIES);
             BlockSeries series = series(id, UnaryOperator.identity());
             if (series == null
                     || tests.stream()
@@ -253,33 +253,33 @@ public final class Block {
     }
 
     /// The series that pass all tests, in order of labels.
-    public List<BlockSeries> find(List<ValueTest> tests, Patience patience)
+    public List<BlockSeries> find(List<ValueTest> tests, CancellationCheck cancellationCheck)
             throws CorruptDataException {
-        return find(tests, patience, new HashMap<>());
+        return find(tests, cancellationCheck, new HashMap<>());
     }
 
     /// Like [#find(List, Patience)], for one of several blocks with mostly the same series.
     ///
     /// @param known label sets that the series share; new ones are added
     public List<BlockSeries> find(
-            List<ValueTest> tests, Patience patience, Map<Labels, Labels> known)
+            List<ValueTest> tests, CancellationCheck cancellationCheck, Map<Labels, Labels> known)
             throws CorruptDataException {
         UnaryOperator<Labels> shared =
                 labels ->
                         known.computeIfAbsent(
                                 labels,
                                 _ -> {
-                                    patience.reserve(
+                                    cancellationCheck.reserve(
                                             LABEL_SET_BYTES
                                                     + LABEL_BYTES * labels.size()
                                                     + Footprint.of(labels));
                                     return labels;
                                 });
-        RoaringBitmap ids = matching(tests, patience);
+        RoaringBitmap ids = matching(tests, cancellationCheck);
         var found = new ArrayList<BlockSeries>(ids.getCardinality());
         for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
-            patience.spend(SERIES);
-            patience.reserve(SERIES_BYTES);
+            cancellationCheck.spend(SERIES);
+            cancellationCheck.reserve(SERIES_BYTES);
             BlockSeries series = series(each.next(), shared);
             if (series != null) {
                 found.add(series);
@@ -365,7 +365,7 @@ public final class Block {
             damaged.add(Labels.EMPTY);
         }
         try {
-            for (int id : matching(tests, Patience.ENDLESS)) {
+            for (int id : matching(tests, CancellationCheck.ENDLESS)) {
                 BlockSeries series = series(id, UnaryOperator.identity());
                 if (series == null) {
                     damaged.add(Labels.EMPTY);

@@ -3,7 +3,7 @@ package tocsin.storage.block;
 import org.roaringbitmap.RoaringBitmap;
 
 import tocsin.labels.Labels;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.block.IndexWriter.ChunkRef;
 import tocsin.storage.block.Mapped.Cursor;
 import tocsin.storage.codec.ByteIn;
@@ -343,7 +343,7 @@ final class BlockIndex implements SearchableIndex {
     }
 
     @Override
-    public void addNamed(ValueTest test, RoaringBitmap into, Patience patience) {
+    public void addNamed(ValueTest test, RoaringBitmap into, CancellationCheck cancellationCheck) {
         LabelValues values = names.get(test.name());
         Set<String> words = test.words();
         if (values == null) {
@@ -355,7 +355,7 @@ final class BlockIndex implements SearchableIndex {
                         values,
                         first(values),
                         (value, postings) -> {
-                            patience.spend(ValueTest.WORK);
+                            cancellationCheck.spend(ValueTest.WORK);
                             if (test.names(value)) {
                                 addPostings(postings, into);
                             }
@@ -364,7 +364,7 @@ final class BlockIndex implements SearchableIndex {
                 return;
             }
             for (String word : words) {
-                patience.spend(ValueTest.WORK);
+                cancellationCheck.spend(ValueTest.WORK);
                 addValue(values, word, into);
             }
         } catch (CorruptDataException e) {

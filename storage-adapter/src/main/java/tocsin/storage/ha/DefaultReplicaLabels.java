@@ -49,7 +49,7 @@ public record DefaultReplicaLabels(List<String> names) {
             if (replica.isEmpty()) {
                 continue;
             }
-            int shardEnd = Sender.shardEnd(replica);
+            int shardEnd = HaReplica.shardEnd(replica);
             if (shardEnd > 0 && labels.value("instance").isEmpty()) {
                 labels.shorten(name, replica.length() - shardEnd);
             } else {

@@ -136,7 +136,7 @@ final class Elections {
     }
 
     /// Reports a sample of a sender, which may elect it, and returns whether to store the sample.
-    boolean offer(Sender sender, long timestamp) throws RefusedSeriesException {
+    boolean offer(HaReplica sender, long timestamp) throws RefusedSeriesException {
         checkCapacity(sender.pair());
         long time = bounded(timestamp);
         State after = states.compute(sender.pair(), (_, known) -> next(known, sender, time));
@@ -144,7 +144,7 @@ final class Elections {
     }
 
     /// Whether [#offer] would store the sample. This elects nobody.
-    boolean wouldStore(Sender sender, long timestamp) {
+    boolean wouldStore(HaReplica sender, long timestamp) {
         State state = states.get(sender.pair());
         long time = bounded(timestamp);
         return state == null
@@ -180,7 +180,7 @@ final class Elections {
         return Math.clamp(timestamp, now - MAX_AGE_MILLIS, now);
     }
 
-    private State next(@Nullable State known, Sender sender, long time) {
+    private State next(@Nullable State known, HaReplica sender, long time) {
         if (known == null) {
             dropped.putIfAbsent(sender.pair(), new LongAdder());
             return advance(elect(1, sender), sender, time);
@@ -202,12 +202,12 @@ final class Elections {
         return advance(elect(current.epoch() + 1, sender), sender, time);
     }
 
-    private State elect(long epoch, Sender sender) {
+    private State elect(long epoch, HaReplica sender) {
         var election = new Election(epoch, sender.replica(), Instant.EPOCH);
         return new State(election, loop.monotonicNanos(), UNKNOWN, false);
     }
 
-    private @Nullable Failover failover(State state, Sender standby, long time) {
+    private @Nullable Failover failover(State state, HaReplica standby, long time) {
         if (loop.monotonicNanos() - state.nanos() >= timeout.toNanos()) {
             return Failover.SILENT;
         }
@@ -223,7 +223,7 @@ final class Elections {
 
     /// Notes a sample of the elected replica, and sends the other members a heartbeat if one is
     /// due.
-    private State advance(State state, Sender sender, long time) {
+    private State advance(State state, HaReplica sender, long time) {
         if (time == UNKNOWN) {
             return state;
         }

@@ -172,10 +172,10 @@ public final class HaTracker {
 
     /// Whether to store the series that have one set of cluster and replica labels, in one request.
     private final class Decision {
-        final Sender sender;
+        final HaReplica sender;
 
         /// The real senders, if the cluster labels were scraped.
-        final List<Sender> origins;
+        final List<HaReplica> origins;
 
         /// The pair to which dropped samples are attributed.
         final String pair;
@@ -187,12 +187,12 @@ public final class HaTracker {
         private long decidedFor;
         private boolean stored;
 
-        Decision(Sender sender, boolean declared, List<Sender> origins, long timestamp)
+        Decision(HaReplica sender, boolean declared, List<HaReplica> origins, long timestamp)
                 throws RefusedSeriesException {
             this.sender = sender;
             this.declared = declared;
             this.origins = origins;
-            pair = origins.stream().map(Sender::pair).sorted().findFirst().orElse(sender.pair());
+            pair = origins.stream().map(HaReplica::pair).sorted().findFirst().orElse(sender.pair());
             decide(timestamp);
         }
 
@@ -221,7 +221,7 @@ public final class HaTracker {
             }
         }
 
-        private boolean anyWouldStore(List<Sender> senders, long timestamp) {
+        private boolean anyWouldStore(List<HaReplica> senders, long timestamp) {
             return senders.stream().anyMatch(each -> elections.wouldStore(each, timestamp));
         }
     }
@@ -237,7 +237,7 @@ public final class HaTracker {
     private final class ElectingFilter implements ReplicaFilter {
         private final long assumedTimestamp;
         private final Map<List<String>, Decision> decisions = new HashMap<>();
-        private final List<Sender> senders = new ArrayList<>();
+        private final List<HaReplica> senders = new ArrayList<>();
         private final long receivedMillis = loop.now().toEpochMilli();
 
         /// The decision for the current series; null if it has no replica label.
@@ -262,9 +262,9 @@ public final class HaTracker {
             this.teamLabel = teamLabel;
         }
 
-        private Sender sender(String label, UnaryOperator<String> labelValue) {
+        private HaReplica sender(String label, UnaryOperator<String> labelValue) {
             String team = teamLabel == null ? "" : labelValue.apply(teamLabel);
-            return Sender.of(settings, label, team, labelValue);
+            return HaReplica.of(settings, label, team, labelValue);
         }
 
         @Override
@@ -279,7 +279,7 @@ public final class HaTracker {
             if (!declared && !usesDefaults()) {
                 // With its targets known, a standby is dropped from the moment the labels go.
                 if (isUp(labels)) {
-                    Sender sender = sender(label, labels::value);
+                    HaReplica sender = sender(label, labels::value);
                     up = isTooLong(sender) ? null : target(sender.pair(), sender, labels);
                 }
                 return true;
@@ -317,12 +317,12 @@ public final class HaTracker {
             return usesDefaults;
         }
 
-        private Target target(String pair, Sender sender, SeriesLabels labels) {
+        private Target target(String pair, HaReplica sender, SeriesLabels labels) {
             long hash = ReplicaTargets.hash(defaults.removeFrom(labels.decoded()).toString());
             return new Target(pair, sender.replica(), address(labels), hash);
         }
 
-        private static boolean isTooLong(Sender sender) {
+        private static boolean isTooLong(HaReplica sender) {
             return sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS;
         }
 
@@ -380,7 +380,7 @@ public final class HaTracker {
             Decision decision = decisions.get(key);
             boolean firstUp = (decision == null || !decision.sawUp) && isUp(labels);
             if (decision == null || firstUp) {
-                Sender sender = decision == null ? observe(label, labels) : decision.sender;
+                HaReplica sender = decision == null ? observe(label, labels) : decision.sender;
                 if (firstUp) {
                     directory.observeUp(sender);
                 }
@@ -391,8 +391,8 @@ public final class HaTracker {
             return decision;
         }
 
-        private Sender observe(String label, SeriesLabels labels) throws RefusedSeriesException {
-            Sender sender = sender(label, labels::value);
+        private HaReplica observe(String label, SeriesLabels labels) throws RefusedSeriesException {
+            HaReplica sender = sender(label, labels::value);
             if (isTooLong(sender)) {
                 throw new RefusedSeriesException(
                         Reason.SERIES_LIMIT,
@@ -409,9 +409,9 @@ public final class HaTracker {
 
         /// Pairs may use the same replica names. Then only the request can say which one it is
         /// from.
-        private List<Sender> origins(Sender sender) {
-            List<Sender> known = directory.origins(sender);
-            List<Sender> present = known.stream().filter(senders::contains).toList();
+        private List<HaReplica> origins(HaReplica sender) {
+            List<HaReplica> known = directory.origins(sender);
+            List<HaReplica> present = known.stream().filter(senders::contains).toList();
             return present.isEmpty() ? known : present;
         }
 
@@ -462,9 +462,9 @@ public final class HaTracker {
 
         @Override
         public void declinedStaleMarker(Labels series, long timestamp) {
-            Sender sender = sender(settings.replicaLabelOf(series), series::get);
+            HaReplica sender = sender(settings.replicaLabelOf(series), series::get);
             Labels stored = settings.stored(series);
-            List<Sender> origins = origins(sender);
+            List<HaReplica> origins = origins(sender);
             // With several possible senders, one pair's failover could end another pair's series.
             if (origins.size() <= 1) {
                 String pair = origins.isEmpty() ? sender.pair() : origins.getFirst().pair();

@@ -32,16 +32,16 @@ final class SenderDirectory {
     private final Counter evictions;
 
     /// The sender that was seen least recently comes first.
-    private final LinkedHashMap<Sender, Entry> entries = new LinkedHashMap<>();
+    private final LinkedHashMap<HaReplica, Entry> entries = new LinkedHashMap<>();
 
-    private final Map<String, Set<Sender>> byPair = new HashMap<>();
+    private final Map<String, Set<HaReplica>> byPair = new HashMap<>();
 
     /// The senders of `up`, by team and replica name.
-    private final Map<List<String>, Set<Sender>> scrapers = new HashMap<>();
+    private final Map<List<String>, Set<HaReplica>> scrapers = new HashMap<>();
 
     private static final class Entry {
         /// The other senders with this replica name that shared a request with this one.
-        final Set<Sender> companions = new HashSet<>();
+        final Set<HaReplica> companions = new HashSet<>();
 
         long seenNanos;
     }
@@ -60,7 +60,7 @@ final class SenderDirectory {
     }
 
     /// Notes a sender, and the ones before it in the same request.
-    void observe(Sender sender, Collection<Sender> sameRequest) {
+    void observe(HaReplica sender, Collection<HaReplica> sameRequest) {
         lock.lock();
         try {
             long now = nanos.getAsLong();
@@ -68,7 +68,7 @@ final class SenderDirectory {
             entry.seenNanos = now;
             entries.putLast(sender, entry);
             byPair.computeIfAbsent(sender.pair(), _ -> new HashSet<>()).add(sender);
-            for (Sender other : sameRequest) {
+            for (HaReplica other : sameRequest) {
                 if (other.process().equals(sender.process())) {
                     link(sender, other);
                     link(other, sender);
@@ -81,7 +81,7 @@ final class SenderDirectory {
     }
 
     /// Notes that an observed sender's labels were on the series `up`.
-    void observeUp(Sender sender) {
+    void observeUp(HaReplica sender) {
         lock.lock();
         try {
             if (entries.containsKey(sender)) {
@@ -94,7 +94,7 @@ final class SenderDirectory {
 
     /// The senders that are known to have sent series with these scraped labels. There are none if
     /// the labels are, for all that is known, a sender's own.
-    List<Sender> origins(Sender sender) {
+    List<HaReplica> origins(HaReplica sender) {
         lock.lock();
         try {
             Entry entry = entries.get(sender);
@@ -111,7 +111,7 @@ final class SenderDirectory {
     }
 
     /// The senders that series with these labels might come from, although no request has shown it.
-    List<Sender> possibleOrigins(Sender sender) {
+    List<HaReplica> possibleOrigins(HaReplica sender) {
         lock.lock();
         try {
             return sendsUp(sender)
@@ -123,7 +123,7 @@ final class SenderDirectory {
     }
 
     /// Whether another replica of a sender's pair has written to this member.
-    boolean hasOtherReplica(Sender sender) {
+    boolean hasOtherReplica(HaReplica sender) {
         lock.lock();
         try {
             return replicas(sender) > 1;
@@ -132,30 +132,30 @@ final class SenderDirectory {
         }
     }
 
-    private boolean isScraped(Sender sender) {
+    private boolean isScraped(HaReplica sender) {
         Entry entry = entries.get(sender);
         return entry != null
                 && entry.companions.stream()
                         .anyMatch(other -> entries.containsKey(other) && outranks(other, sender));
     }
 
-    private boolean outranks(Sender a, Sender b) {
+    private boolean outranks(HaReplica a, HaReplica b) {
         if (sendsUp(a) != sendsUp(b)) {
             return sendsUp(a);
         }
         return replicas(b) > Math.max(2, replicas(a));
     }
 
-    private boolean sendsUp(Sender sender) {
+    private boolean sendsUp(HaReplica sender) {
         return scrapers.getOrDefault(sender.process(), Set.of()).contains(sender);
     }
 
-    private int replicas(Sender sender) {
+    private int replicas(HaReplica sender) {
         return byPair.getOrDefault(sender.pair(), Set.of()).size();
     }
 
     /// At the limit, a sender keeps only companions that can be its origin.
-    private void link(Sender from, Sender to) {
+    private void link(HaReplica from, HaReplica to) {
         Entry entry = entries.get(from);
         if (entry == null || entry.companions.contains(to)) {
             return;
@@ -169,7 +169,7 @@ final class SenderDirectory {
     }
 
     /// Whether [#origins] may lack some, because the limit is reached.
-    static boolean isTruncated(List<Sender> origins) {
+    static boolean isTruncated(List<HaReplica> origins) {
         return origins.size() == MAX_COMPANIONS;
     }
 
@@ -184,12 +184,12 @@ final class SenderDirectory {
     }
 
     private void removeOldest() {
-        Sender oldest = entries.pollFirstEntry().getKey();
+        HaReplica oldest = entries.pollFirstEntry().getKey();
         remove(byPair, oldest.pair(), oldest);
         remove(scrapers, oldest.process(), oldest);
     }
 
-    private static <K> void remove(Map<K, Set<Sender>> index, K key, Sender sender) {
+    private static <K> void remove(Map<K, Set<HaReplica>> index, K key, HaReplica sender) {
         index.computeIfPresent(
                 key, (_, senders) -> senders.remove(sender) && senders.isEmpty() ? null : senders);
     }

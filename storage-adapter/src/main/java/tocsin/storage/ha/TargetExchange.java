@@ -76,7 +76,7 @@ final class TargetExchange {
     /// Starts the rounds, unless they are running. Any thread may call this.
     void start() {
         if (!running.get() && !running.getAndSet(true)) {
-            loop.surely(this::round);
+            loop.executeUnbounded(this::round);
         }
     }
 
@@ -108,7 +108,7 @@ final class TargetExchange {
                                         .addKeyValue("err", error)
                                         .log("Reading the targets of replicas from a peer failed");
                             }
-                            loop.surely(() -> awaited.remove(peer));
+                            loop.executeUnbounded(() -> awaited.remove(peer));
                         });
     }
 

@@ -193,14 +193,15 @@ public final class Batch {
     }
 
     /// Adds a float to the current series.
-    public Verdict add(long timestamp, double value) throws RefusedSeriesException, IOException {
+    public AppendResult add(long timestamp, double value)
+            throws RefusedSeriesException, IOException {
         long raw = Double.doubleToRawLongBits(value);
         if (yieldsToRule(timestamp)) {
-            return Verdict.OVERRULED;
+            return AppendResult.OVERRULED;
         }
         MemSeries into = admit(timestamp);
-        Verdict verdict = into.append(timestamp, raw, window);
-        while (verdict == Verdict.SERIES_GONE) {
+        AppendResult verdict = into.append(timestamp, raw, window);
+        while (verdict == AppendResult.SERIES_GONE) {
             into = recreateSeries();
             verdict = into.append(timestamp, raw, window);
         }
@@ -214,14 +215,14 @@ public final class Batch {
     }
 
     /// Adds a histogram with integer counts to the current series.
-    public Verdict add(long timestamp, IntHistogram histogram)
+    public AppendResult add(long timestamp, IntHistogram histogram)
             throws RefusedSeriesException, IOException {
         if (yieldsToRule(timestamp)) {
-            return Verdict.OVERRULED;
+            return AppendResult.OVERRULED;
         }
         MemSeries into = admit(timestamp);
-        Verdict verdict = into.append(timestamp, histogram, window);
-        while (verdict == Verdict.SERIES_GONE) {
+        AppendResult verdict = into.append(timestamp, histogram, window);
+        while (verdict == AppendResult.SERIES_GONE) {
             into = recreateSeries();
             verdict = into.append(timestamp, histogram, window);
         }
@@ -237,14 +238,14 @@ public final class Batch {
     }
 
     /// Adds a histogram with float counts to the current series.
-    public Verdict add(long timestamp, FloatHistogram histogram)
+    public AppendResult add(long timestamp, FloatHistogram histogram)
             throws RefusedSeriesException, IOException {
         if (yieldsToRule(timestamp)) {
-            return Verdict.OVERRULED;
+            return AppendResult.OVERRULED;
         }
         MemSeries into = admit(timestamp);
-        Verdict verdict = into.append(timestamp, histogram, window);
-        while (verdict == Verdict.SERIES_GONE) {
+        AppendResult verdict = into.append(timestamp, histogram, window);
+        while (verdict == AppendResult.SERIES_GONE) {
             into = recreateSeries();
             verdict = into.append(timestamp, histogram, window);
         }
@@ -269,9 +270,9 @@ public final class Batch {
                 && into.endsNear(timestamp, RULE_PRECEDENCE_MILLIS);
     }
 
-    private void noteWriter(MemSeries into, Verdict verdict, boolean ends) {
+    private void noteWriter(MemSeries into, AppendResult verdict, boolean ends) {
         boolean sent = origin == SampleOrigin.CLIENT;
-        if (verdict == Verdict.STORED && into.isSent != sent) {
+        if (verdict == AppendResult.STORED && into.isSent != sent) {
             into.isSent = sent;
         }
         if (!sent && hasNameOfResult(into)) {
@@ -295,15 +296,15 @@ public final class Batch {
     }
 
     /// Whether a peer's or a sender's result arrived before this member's own.
-    private boolean overrules(MemSeries into, Verdict verdict) {
-        return (verdict == Verdict.DUPLICATE || verdict == Verdict.OUT_OF_ORDER)
+    private boolean overrules(MemSeries into, AppendResult verdict) {
+        return (verdict == AppendResult.DUPLICATE || verdict == AppendResult.OUT_OF_ORDER)
                 && origin != SampleOrigin.CLIENT
                 && !fromPeer
                 && (into.writtenByPeer || (into.isSent && isOfRule(into)));
     }
 
     /// Stores a rule's float in the current series, in place of any sample at its timestamp.
-    public Verdict replace(long timestamp, double value)
+    public AppendResult replace(long timestamp, double value)
             throws RefusedSeriesException, IOException {
         return yieldsToOwnResult()
                 ? add(timestamp, value)
@@ -311,7 +312,7 @@ public final class Batch {
     }
 
     /// Stores a rule's histogram in the current series, in place of any sample at its timestamp.
-    public Verdict replace(long timestamp, FloatHistogram histogram)
+    public AppendResult replace(long timestamp, FloatHistogram histogram)
             throws RefusedSeriesException, IOException {
         return yieldsToOwnResult() ? add(timestamp, histogram) : overwrite(timestamp, 0, histogram);
     }
@@ -321,14 +322,14 @@ public final class Batch {
         return fromPeer && origin == SampleOrigin.RECORDING_RULE && !current().writtenByPeer;
     }
 
-    private Verdict overwrite(long timestamp, long bits, @Nullable FloatHistogram histogram)
+    private AppendResult overwrite(long timestamp, long bits, @Nullable FloatHistogram histogram)
             throws RefusedSeriesException, IOException {
         MemSeries into = current();
         if (!fromPeer && timestamp < window.headStart()) {
             head.memory().admitLate(into);
         }
-        Verdict verdict = into.overwrite(timestamp, bits, histogram, window);
-        while (verdict == Verdict.SERIES_GONE) {
+        AppendResult verdict = into.overwrite(timestamp, bits, histogram, window);
+        while (verdict == AppendResult.SERIES_GONE) {
             into = recreateSeries();
             verdict = into.overwrite(timestamp, bits, histogram, window);
         }
@@ -356,21 +357,21 @@ public final class Batch {
         return outcome;
     }
 
-    private Log log(Verdict verdict) {
-        return verdict == Verdict.STORED_LATE ? late : main;
+    private Log log(AppendResult verdict) {
+        return verdict == AppendResult.STORED_LATE ? late : main;
     }
 
-    private Verdict recordResult(MemSeries into, long timestamp, Verdict verdict) {
-        if (verdict == Verdict.STORED_LATE) {
+    private AppendResult recordResult(MemSeries into, long timestamp, AppendResult verdict) {
+        if (verdict == AppendResult.STORED_LATE) {
             head.storedLate(into, window);
         }
         head.moveMany(window);
         boolean own = origin != SampleOrigin.CLIENT;
         if (own) {
             into.isOwn = true;
-            if (fromPeer ? verdict.isNew() : verdict == Verdict.STORED) {
+            if (fromPeer ? verdict.isNew() : verdict == AppendResult.STORED) {
                 into.writtenByPeer = fromPeer;
-            } else if (fromPeer && verdict == Verdict.DUPLICATE) {
+            } else if (fromPeer && verdict == AppendResult.DUPLICATE) {
                 conflicts.add(new Conflict(into, timestamp));
             }
         }
@@ -378,7 +379,7 @@ public final class Batch {
             return verdict;
         }
         head.metrics().refused(verdict);
-        return into.isOwn && !own ? Verdict.OVERRULED : verdict;
+        return into.isOwn && !own ? AppendResult.OVERRULED : verdict;
     }
 
     /// Writes the samples to the WAL. For a client's samples, it also waits for replication.

@@ -18,10 +18,10 @@ import java.util.function.BiConsumer;
 /// A bounded store of the newest exemplars of all series. As in Prometheus, those of one series
 /// must arrive in order.
 public final class Exemplars {
-    private static final int MOST_CHARACTERS = 128;
+    private static final int MAX_CHARACTERS = 128;
 
     /// The size in bytes above which labels exceed the character limit in any script.
-    public static final int MOST_BYTES = 4 * MOST_CHARACTERS;
+    public static final int MAX_BYTES = 4 * MAX_CHARACTERS;
 
     private static final long EXEMPLAR_BYTES = 320;
     private static final String OWNER = "exemplars";
@@ -79,7 +79,7 @@ public final class Exemplars {
                 case OUT_OF_ORDER -> "out of order exemplar";
                 case TOO_LONG ->
                         "label length for exemplar exceeds maximum of "
-                                + MOST_CHARACTERS
+                                + MAX_CHARACTERS
                                 + " UTF-8 characters";
             };
         }
@@ -90,7 +90,7 @@ public final class Exemplars {
         if (limit == 0) {
             return Outcome.DISABLED;
         }
-        if (characters(exemplar.labels()) > MOST_CHARACTERS) {
+        if (characters(exemplar.labels()) > MAX_CHARACTERS) {
             return Outcome.TOO_LONG;
         }
         lock.lock();

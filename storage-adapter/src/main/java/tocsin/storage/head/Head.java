@@ -10,7 +10,7 @@ import tocsin.memory.Admission;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.source.ArrivalListener;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -74,16 +74,16 @@ public final class Head {
 
     /// Creates an empty head.
     ///
-    /// @param mostExemplars how many exemplars to keep
+    /// @param maxExemplars how many exemplars to keep
     /// @param sealed the storage for full chunks, which the caller closes
     public Head(
             Bounds bounds,
             SeriesLimits limits,
             Logs logs,
-            int mostExemplars,
+            int maxExemplars,
             SealedChunks sealed,
             HeadMetrics metrics) {
-        this(bounds, limits, logs, mostExemplars, sealed, metrics, MemoryBudget.unlimited());
+        this(bounds, limits, logs, maxExemplars, sealed, metrics, MemoryBudget.unlimited());
     }
 
     /// Creates an empty head whose series and exemplars count against a memory budget.
@@ -91,7 +91,7 @@ public final class Head {
             Bounds bounds,
             SeriesLimits limits,
             Logs logs,
-            int mostExemplars,
+            int maxExemplars,
             SealedChunks sealed,
             HeadMetrics metrics,
             MemoryBudget budget) {
@@ -99,7 +99,7 @@ public final class Head {
         this.bounds = bounds;
         this.limits = limits;
         this.logs = logs;
-        this.exemplars = new Exemplars(mostExemplars, budget.pool(MemoryUse.CACHES));
+        this.exemplars = new Exemplars(maxExemplars, budget.pool(MemoryUse.CACHES));
         this.sealed = sealed;
         this.metrics = metrics;
         metrics.watch(this);
@@ -467,7 +467,7 @@ public final class Head {
         var record = new ByteOut(1024);
         WalRecords.beginTombstones(record);
         int count = 0;
-        for (MemSeries series : select(matchers).series(Patience.ENDLESS)) {
+        for (MemSeries series : select(matchers).series(CancellationCheck.ENDLESS)) {
             Optional<Deletion> own = series.delete(range);
             if (own.isEmpty()) {
                 continue;

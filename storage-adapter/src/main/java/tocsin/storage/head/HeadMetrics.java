@@ -112,7 +112,7 @@ public final class HeadMetrics {
         lateAppended.inc(late);
     }
 
-    void refused(Verdict verdict) {
+    void refused(AppendResult verdict) {
         switch (verdict) {
             case OUT_OF_ORDER -> outOfOrder.inc();
             case OUT_OF_BOUNDS -> outOfBounds.inc();

@@ -117,7 +117,7 @@ public final class HeadReplica {
                     continue;
                 }
                 differing.put(each.series().id(), times);
-                Verdict verdict = each.series().merge(each.chunks(), window);
+                AppendResult verdict = each.series().merge(each.chunks(), window);
                 if (!verdict.isStored()) {
                     throw new IOException("the head was truncated during the copy");
                 }

@@ -3,7 +3,7 @@ package tocsin.storage.head;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.match.ValueTest;
 
 import java.util.Arrays;
@@ -31,12 +31,14 @@ public final class HeadSelector {
     }
 
     /// Returns the matching series in label order; the same list instance while they are unchanged.
-    public List<MemSeries> series(Patience patience) {
+    public List<MemSeries> series(CancellationCheck cancellationCheck) {
         lock.lock();
         try {
             List<MemSeries> before = current;
             List<MemSeries> now =
-                    before == null ? searched(List.of(), patience) : refreshed(before, patience);
+                    before == null
+                            ? searched(List.of(), cancellationCheck)
+                            : refreshed(before, cancellationCheck);
             current = now;
             return now;
         } finally {
@@ -44,8 +46,8 @@ public final class HeadSelector {
         }
     }
 
-    private List<MemSeries> searched(List<MemSeries> before, Patience patience) {
-        LabelIndex.Found found = index.find(tests, before, patience);
+    private List<MemSeries> searched(List<MemSeries> before, CancellationCheck cancellationCheck) {
+        LabelIndex.Found found = index.find(tests, before, cancellationCheck);
         seen = found.next();
         drops = found.drops();
         return before.equals(found.series())
@@ -53,16 +55,16 @@ public final class HeadSelector {
                 : Collections.unmodifiableList(found.series());
     }
 
-    private List<MemSeries> refreshed(List<MemSeries> before, Patience patience) {
+    private List<MemSeries> refreshed(List<MemSeries> before, CancellationCheck cancellationCheck) {
         if (drops != index.drops()) {
-            return searched(before, patience);
+            return searched(before, cancellationCheck);
         }
         if (seen == index.next()) {
             return before;
         }
         LabelIndex.Created created = index.createdSince(seen, MAX_NEW_SERIES);
         if (created == null) {
-            return searched(before, patience);
+            return searched(before, cancellationCheck);
         }
         MemSeries[] fitting =
                 Arrays.stream(created.series())

@@ -7,7 +7,7 @@ import org.roaringbitmap.RoaringBitmap;
 import tocsin.labels.Labels;
 import tocsin.memory.Footprint;
 import tocsin.metering.CpuShares;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;
 import tocsin.storage.match.ValueTest;
@@ -173,15 +173,16 @@ final class LabelIndex {
     /// The series that pass all tests, sorted by labels.
     ///
     /// @param previous an earlier result, whose order saves sorting the series that remain
-    Found find(List<ValueTest> tests, List<MemSeries> previous, Patience patience) {
+    Found find(
+            List<ValueTest> tests, List<MemSeries> previous, CancellationCheck cancellationCheck) {
         Candidates candidates =
-                CpuShares.run(Optional.empty(), () -> search(tests, previous, patience));
+                CpuShares.run(Optional.empty(), () -> search(tests, previous, cancellationCheck));
         if (!candidates.sorted()) {
             candidates
                     .found()
                     .series()
                     .sort((a, b) -> {
-                        patience.spend(COMPARISON);
+                        cancellationCheck.spend(COMPARISON);
                         return a.labels().compareTo(b.labels());
                     });
         }
@@ -190,13 +191,14 @@ final class LabelIndex {
 
     private record Candidates(Found found, boolean sorted) {}
 
-    private Candidates search(List<ValueTest> tests, List<MemSeries> previous, Patience patience) {
+    private Candidates search(
+            List<ValueTest> tests, List<MemSeries> previous, CancellationCheck cancellationCheck) {
         lock.readLock().lock();
         try {
-            RoaringBitmap ids = Search.matching(new Searchable(), tests, patience);
+            RoaringBitmap ids = Search.matching(new Searchable(), tests, cancellationCheck);
             var series = new ArrayList<MemSeries>(ids.getCardinality());
             for (MemSeries known : previous) {
-                patience.spend(1);
+                cancellationCheck.spend(1);
                 if (known.equals(at(known.id()))) {
                     series.add(known);
                 }
@@ -204,7 +206,7 @@ final class LabelIndex {
             boolean sorted = series.size() == ids.getCardinality();
             if (!sorted) {
                 series.forEach(known -> ids.remove(known.id()));
-                collect(ids, series, patience);
+                collect(ids, series, cancellationCheck);
             }
             return new Candidates(new Found(series, next, drops), sorted);
         } finally {
@@ -212,9 +214,10 @@ final class LabelIndex {
         }
     }
 
-    private void collect(RoaringBitmap ids, List<MemSeries> into, Patience patience) {
+    private void collect(
+            RoaringBitmap ids, List<MemSeries> into, CancellationCheck cancellationCheck) {
         for (IntIterator each = ids.getIntIterator(); each.hasNext(); ) {
-            patience.spend(1);
+            cancellationCheck.spend(1);
             MemSeries one = at(each.next());
             if (one != null) {
                 into.add(one);
@@ -290,7 +293,8 @@ final class LabelIndex {
         }
 
         @Override
-        public void addNamed(ValueTest test, RoaringBitmap into, Patience patience) {
+        public void addNamed(
+                ValueTest test, RoaringBitmap into, CancellationCheck cancellationCheck) {
             LabelValues of = names.get(test.name());
             Set<String> words = test.words();
             if (of == null) {
@@ -298,7 +302,7 @@ final class LabelIndex {
             }
             if (words != null) {
                 for (String word : words) {
-                    patience.spend(ValueTest.WORK);
+                    cancellationCheck.spend(ValueTest.WORK);
                     Postings postings = of.values.get(word);
                     if (postings != null) {
                         postings.addTo(into);
@@ -307,7 +311,7 @@ final class LabelIndex {
                 return;
             }
             for (Postings postings : of.values.values()) {
-                patience.spend(ValueTest.WORK);
+                cancellationCheck.spend(ValueTest.WORK);
                 if (test.names(postings.value)) {
                     postings.addTo(into);
                 }
@@ -372,7 +376,8 @@ final class LabelIndex {
     int count(List<ValueTest> tests) {
         lock.readLock().lock();
         try {
-            return Search.matching(new Searchable(), tests, Patience.ENDLESS).getCardinality();
+            return Search.matching(new Searchable(), tests, CancellationCheck.ENDLESS)
+                    .getCardinality();
         } finally {
             lock.readLock().unlock();
         }

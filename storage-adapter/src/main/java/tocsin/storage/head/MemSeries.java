@@ -90,9 +90,9 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
 
     /// Appends a float, given as its bits. An exact duplicate of any age is accepted, because
     /// senders retry.
-    public Verdict append(long timestamp, long bits, Window window) {
-        Verdict verdict = appendFloat(timestamp, bits, window);
-        return isRejected(verdict) && holds(timestamp, bits, null) ? Verdict.SAME : verdict;
+    public AppendResult append(long timestamp, long bits, Window window) {
+        AppendResult verdict = appendFloat(timestamp, bits, window);
+        return isRejected(verdict) && holds(timestamp, bits, null) ? AppendResult.SAME : verdict;
     }
 
     /// Whether the series has exactly this sample.
@@ -100,14 +100,14 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     /// @param histogram an integer or float histogram; null for a float
     boolean holds(long timestamp, long bits, @Nullable Object histogram) {
         return contents(timestamp - 1, timestamp).compare(timestamp, bits, histogram)
-                == Verdict.SAME;
+                == AppendResult.SAME;
     }
 
-    private static boolean isRejected(Verdict verdict) {
-        return !verdict.isStored() && verdict != Verdict.SERIES_GONE;
+    private static boolean isRejected(AppendResult verdict) {
+        return !verdict.isStored() && verdict != AppendResult.SERIES_GONE;
     }
 
-    private Verdict appendFloat(long timestamp, long bits, Window window) {
+    private AppendResult appendFloat(long timestamp, long bits, Window window) {
         lock();
         try {
             OpenChunk end = open;
@@ -117,7 +117,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
             if (bits == StaleMarker.BITS && end instanceof OpenFloatHistogram) {
                 return appendLocked(timestamp, Histograms.STALE_FLOATS, window);
             }
-            Verdict verdict = judge(timestamp, window);
+            AppendResult verdict = judge(timestamp, window);
             return switch (verdict) {
                 case STORED -> {
                     appendableChunk(timestamp, window).append(timestamp, bits);
@@ -127,7 +127,7 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
                 }
                 case DUPLICATE ->
                         late == null && end instanceof OpenXor xor && xor.lastBits() == bits
-                                ? Verdict.SAME
+                                ? AppendResult.SAME
                                 : verdict;
                 case STORED_LATE -> insertLate(timestamp, bits, null, window);
                 default -> verdict;
@@ -138,19 +138,19 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     }
 
     /// Adds a histogram with integer counts.
-    public Verdict append(long timestamp, IntHistogram histogram, Window window) {
-        Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
-        return isRejected(verdict) && holds(timestamp, 0, histogram) ? Verdict.SAME : verdict;
+    public AppendResult append(long timestamp, IntHistogram histogram, Window window) {
+        AppendResult verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
+        return isRejected(verdict) && holds(timestamp, 0, histogram) ? AppendResult.SAME : verdict;
     }
 
     /// Adds a histogram with float counts.
-    public Verdict append(long timestamp, FloatHistogram histogram, Window window) {
-        Verdict verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
-        return isRejected(verdict) && holds(timestamp, 0, histogram) ? Verdict.SAME : verdict;
+    public AppendResult append(long timestamp, FloatHistogram histogram, Window window) {
+        AppendResult verdict = readLocked(() -> appendLocked(timestamp, histogram, window));
+        return isRejected(verdict) && holds(timestamp, 0, histogram) ? AppendResult.SAME : verdict;
     }
 
-    private Verdict appendLocked(long timestamp, IntHistogram histogram, Window window) {
-        Verdict verdict = judge(timestamp, window);
+    private AppendResult appendLocked(long timestamp, IntHistogram histogram, Window window) {
+        AppendResult verdict = judge(timestamp, window);
         return switch (verdict) {
             case STORED -> {
                 grow(Histograms.grown(open, timestamp, histogram, endsAt), timestamp, window);
@@ -162,8 +162,8 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         };
     }
 
-    private Verdict appendLocked(long timestamp, FloatHistogram histogram, Window window) {
-        Verdict verdict = judge(timestamp, window);
+    private AppendResult appendLocked(long timestamp, FloatHistogram histogram, Window window) {
+        AppendResult verdict = judge(timestamp, window);
         return switch (verdict) {
             case STORED -> {
                 grow(Histograms.grown(open, timestamp, histogram, endsAt), timestamp, window);
@@ -175,13 +175,13 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         };
     }
 
-    private Verdict judge(long timestamp, Window window) {
+    private AppendResult judge(long timestamp, Window window) {
         if (gone) {
-            return Verdict.SERIES_GONE;
+            return AppendResult.SERIES_GONE;
         }
         long end = end();
-        Verdict verdict = window.judge(timestamp, end, end != Long.MIN_VALUE);
-        return late != null && late.has(timestamp) ? Verdict.DUPLICATE : verdict;
+        AppendResult verdict = window.judge(timestamp, end, end != Long.MIN_VALUE);
+        return late != null && late.has(timestamp) ? AppendResult.DUPLICATE : verdict;
     }
 
     private long end() {
@@ -205,43 +205,43 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
         }
     }
 
-    private Verdict insertLate(
+    private AppendResult insertLate(
             long timestamp, long bits, @Nullable Object histogram, Window window) {
-        Verdict verdict = compareLocked(timestamp, bits, histogram);
-        if (verdict == Verdict.STORED_LATE) {
+        AppendResult verdict = compareLocked(timestamp, bits, histogram);
+        if (verdict == AppendResult.STORED_LATE) {
             putLate(timestamp, bits, histogram, window);
         }
         return verdict;
     }
 
     /// Stores a float, given as its bits, in place of any sample at its timestamp.
-    public Verdict overwrite(long timestamp, long bits, Window window) {
+    public AppendResult overwrite(long timestamp, long bits, Window window) {
         return overwrite(timestamp, bits, null, window);
     }
 
     /// Stores a histogram in place of any sample at its timestamp.
-    public Verdict overwrite(long timestamp, FloatHistogram histogram, Window window) {
+    public AppendResult overwrite(long timestamp, FloatHistogram histogram, Window window) {
         return overwrite(timestamp, 0, histogram, window);
     }
 
-    Verdict overwrite(
+    AppendResult overwrite(
             long timestamp, long bits, @Nullable FloatHistogram histogram, Window window) {
         lock();
         try {
             if (gone) {
-                return Verdict.SERIES_GONE;
+                return AppendResult.SERIES_GONE;
             }
-            if (compareLocked(timestamp, bits, histogram) == Verdict.SAME) {
-                return Verdict.SAME;
+            if (compareLocked(timestamp, bits, histogram) == AppendResult.SAME) {
+                return AppendResult.SAME;
             }
             putLate(timestamp, bits, histogram, window);
-            return Verdict.STORED_LATE;
+            return AppendResult.STORED_LATE;
         } finally {
             unlock();
         }
     }
 
-    private Verdict compareLocked(long timestamp, long bits, @Nullable Object histogram) {
+    private AppendResult compareLocked(long timestamp, long bits, @Nullable Object histogram) {
         return SeriesContents.of(sealed, open, late, timestamp - 1, timestamp)
                 .compare(timestamp, bits, histogram);
     }
@@ -299,14 +299,14 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
     }
 
     /// Adds the samples that the series lacks from a peer's chunks, which are in order of time.
-    Verdict merge(List<Chunk> chunks, Window window) throws CorruptDataException {
+    AppendResult merge(List<Chunk> chunks, Window window) throws CorruptDataException {
         lock();
         try {
             if (gone) {
-                return Verdict.SERIES_GONE;
+                return AppendResult.SERIES_GONE;
             }
             if (!window.merges(chunks.getFirst().minTime())) {
-                return Verdict.OUT_OF_BOUNDS;
+                return AppendResult.OUT_OF_BOUNDS;
             }
             boolean changed = false;
             for (Chunk chunk : chunks) {
@@ -317,11 +317,11 @@ public final class MemSeries extends SpinLocked implements Series, ChunkedSeries
                 }
             }
             if (!changed) {
-                return Verdict.SAME;
+                return AppendResult.SAME;
             }
             writtenByPeer = true;
             queueUnmapped(window);
-            return Verdict.STORED;
+            return AppendResult.STORED;
         } finally {
             unlock();
         }

@@ -135,17 +135,17 @@ record SeriesContents(List<Chunk> chunks, @Nullable LateSamples late) {
     ///
     /// @param histogram an integer or float histogram; null for a float
     /// @return `SAME`, `DUPLICATE` for another value, or `STORED_LATE` if there is none
-    Verdict compare(long timestamp, long bits, @Nullable Object histogram) {
+    AppendResult compare(long timestamp, long bits, @Nullable Object histogram) {
         SampleBuffer found = samples(timestamp - 1, timestamp);
         if (found.size() == 0) {
-            return Verdict.STORED_LATE;
+            return AppendResult.STORED_LATE;
         }
         switch (histogram) {
             case IntHistogram integers -> found.add(timestamp, integers.toFloat());
             case FloatHistogram floats -> found.add(timestamp, floats);
             case null, default -> found.add(timestamp, Double.longBitsToDouble(bits));
         }
-        return same(found, 0, found, 1) ? Verdict.SAME : Verdict.DUPLICATE;
+        return same(found, 0, found, 1) ? AppendResult.SAME : AppendResult.DUPLICATE;
     }
 
     /// The first and last timestamp at which a peer's chunks have a sample that this series lacks,

@@ -13,23 +13,23 @@ import tocsin.reason.Reason;
 public record SeriesLimits(int series, int labels, int nameLength, int valueLength) {
     /// The number of labels beyond which a series is not parsed further. It leaves room for the
     /// labels of a rule, whose stored state may have 1,000.
-    public static final int MOST_LABELS = 900;
+    public static final int MAX_LABELS = 900;
 
     /// The limit on the total characters of a series' labels.
-    public static final int MOST_CHARACTERS = 64 * 1024;
+    public static final int MAX_CHARACTERS = 64 * 1024;
 
     /// The length at which error messages truncate text.
     private static final int SHOWN = 256;
 
     /// Ten million series, of 900 labels with names up to 1024 and values up to 16384 characters.
     public static final SeriesLimits DEFAULT =
-            new SeriesLimits(10_000_000, MOST_LABELS, 1024, 16 * 1024);
+            new SeriesLimits(10_000_000, MAX_LABELS, 1024, 16 * 1024);
 
     /// Checks `labels` against the parser's limit.
     public SeriesLimits {
-        if (labels > MOST_LABELS) {
+        if (labels > MAX_LABELS) {
             throw new IllegalArgumentException(
-                    labels + " labels per series exceed the maximum of " + MOST_LABELS);
+                    labels + " labels per series exceed the maximum of " + MAX_LABELS);
         }
     }
 
@@ -56,7 +56,7 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
             }
             characters += name.length() + of.value(i).length();
         }
-        if (characters > MOST_CHARACTERS) {
+        if (characters > MAX_CHARACTERS) {
             throw tooLarge(shortened(of));
         }
         if (existing >= series) {
@@ -73,7 +73,7 @@ public record SeriesLimits(int series, int labels, int nameLength, int valueLeng
                 "series "
                         + shortened(series)
                         + ": labels of more than "
-                        + MOST_CHARACTERS
+                        + MAX_CHARACTERS
                         + " characters");
     }
 

@@ -120,22 +120,24 @@ public final class Window {
     }
 
     /// Classifies a timestamp, given the last one of its series.
-    Verdict judge(long timestamp, long lastOfSeries, boolean hasSamples) {
+    AppendResult judge(long timestamp, long lastOfSeries, boolean hasSamples) {
         expect(timestamp);
         if (timestamp >= oldestInOrder && timestamp > lastOfSeries) {
             // Since the batch began, the range may have been closed to be written to a block.
-            return timestamp >= bounds.notBefore() ? Verdict.STORED : Verdict.STORED_LATE;
+            return timestamp >= bounds.notBefore() ? AppendResult.STORED : AppendResult.STORED_LATE;
         }
         if (timestamp == lastOfSeries && hasSamples) {
-            return Verdict.DUPLICATE;
+            return AppendResult.DUPLICATE;
         }
         if ((merging || lastOfSeries > latestEnd) && timestamp >= oldestInOrder) {
-            return Verdict.STORED_LATE;
+            return AppendResult.STORED_LATE;
         }
         if (lateWindowMillis == 0) {
-            return timestamp < oldestInOrder ? Verdict.OUT_OF_BOUNDS : Verdict.OUT_OF_ORDER;
+            return timestamp < oldestInOrder
+                    ? AppendResult.OUT_OF_BOUNDS
+                    : AppendResult.OUT_OF_ORDER;
         }
-        return timestamp >= oldestLate ? Verdict.STORED_LATE : Verdict.TOO_OLD;
+        return timestamp >= oldestLate ? AppendResult.STORED_LATE : AppendResult.TOO_OLD;
     }
 
     /// Announces the next sample, which sets the window if the head is empty.

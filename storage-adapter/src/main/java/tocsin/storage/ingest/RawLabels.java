@@ -20,7 +20,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     private static final byte[] NAME = Labels.METRIC_NAME.getBytes(StandardCharsets.UTF_8);
 
     /// A character takes at most three bytes, so more bytes exceed the character limit.
-    private static final int MAX_BYTES = 3 * SeriesLimits.MOST_CHARACTERS;
+    private static final int MAX_BYTES = 3 * SeriesLimits.MAX_CHARACTERS;
 
     /// The length at which error messages truncate text.
     private static final int SHOWN = 256;
@@ -78,7 +78,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
     /// sorting is quadratic. Those past the size limit are truncated, because a small request can
     /// reference one large symbol many times.
     void add(int name, int nameLength, int value, int valueLength) {
-        if (valueLength == 0 || count > SeriesLimits.MOST_LABELS) {
+        if (valueLength == 0 || count > SeriesLimits.MAX_LABELS) {
             return;
         }
         size += (long) nameLength + valueLength;

@@ -5,11 +5,11 @@ import tocsin.reason.Reason;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.codec.ProtoIn;
 import tocsin.storage.ha.ReplicaFilter;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.RefusedSeriesException;
-import tocsin.storage.head.Verdict;
 
 import java.io.IOException;
 
@@ -117,7 +117,7 @@ final class RequestAppender {
             if (beginsAt(start, timestamp)) {
                 batch.add(start, 0.0);
             }
-            Verdict verdict = batch.add(timestamp, value);
+            AppendResult verdict = batch.add(timestamp, value);
             if (countsAsWritten(verdict)) {
                 samples++;
             } else {
@@ -150,7 +150,7 @@ final class RequestAppender {
             if (beginsAt(histogram.start(), histogram.timestamp())) {
                 add(histogram.zeroAtStart());
             }
-            Verdict verdict = add(histogram);
+            AppendResult verdict = add(histogram);
             if (countsAsWritten(verdict)) {
                 histograms++;
             } else {
@@ -186,7 +186,7 @@ final class RequestAppender {
         }
     }
 
-    private Verdict add(HistogramIn histogram) throws RefusedSeriesException, IOException {
+    private AppendResult add(HistogramIn histogram) throws RefusedSeriesException, IOException {
         IntHistogram integers = histogram.integers();
         return integers != null
                 ? batch.add(histogram.timestamp(), integers)
@@ -227,15 +227,15 @@ final class RequestAppender {
         return false;
     }
 
-    private boolean countsAsWritten(Verdict verdict) {
-        if (verdict == Verdict.OUT_OF_ORDER || verdict == Verdict.DUPLICATE) {
+    private boolean countsAsWritten(AppendResult verdict) {
+        if (verdict == AppendResult.OUT_OF_ORDER || verdict == AppendResult.DUPLICATE) {
             return replicas.hasOtherWriter();
         }
         return verdict.isStored();
     }
 
-    private void refuse(Verdict verdict, RawLabels labels) {
-        if (verdict != Verdict.OVERRULED) {
+    private void refuse(AppendResult verdict, RawLabels labels) {
+        if (verdict != AppendResult.OVERRULED) {
             reject(verdict.reason(), labels, verdict.message() + " for series " + labels);
         }
     }

@@ -191,7 +191,7 @@ final class WriteRequestV2 {
             return;
         }
         int bytes = 0;
-        for (int i = 0; i < pairs.size() && bytes <= Exemplars.MOST_BYTES; i += 2) {
+        for (int i = 0; i < pairs.size() && bytes <= Exemplars.MAX_BYTES; i += 2) {
             own.set(text(pairs.get(i)), text(pairs.get(i + 1)));
             bytes += symbols[2 * pairs.get(i) + 1] + symbols[2 * pairs.get(i + 1) + 1];
         }

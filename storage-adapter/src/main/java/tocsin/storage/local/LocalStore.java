@@ -19,6 +19,7 @@ import tocsin.storage.block.BlockFolders;
 import tocsin.storage.block.BlockFormat;
 import tocsin.storage.block.BlockMeta;
 import tocsin.storage.ha.DefaultReplicaLabels;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Bounds;
 import tocsin.storage.head.Deletion;
@@ -31,7 +32,6 @@ import tocsin.storage.head.MappedChunks;
 import tocsin.storage.head.RefusedSeriesException;
 import tocsin.storage.head.SampleOrigin;
 import tocsin.storage.head.SealedChunks;
-import tocsin.storage.head.Verdict;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -119,7 +119,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
                         bounds,
                         settings.limits(),
                         logs.sinks(),
-                        settings.mostExemplars(),
+                        settings.maxExemplars(),
                         MappedChunks.open(settings.folder().resolve("head_chunks"), registry),
                         metrics,
                         memory);
@@ -302,7 +302,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         var byOrigin = new EnumMap<SampleOrigin, List<Sample>>(SampleOrigin.class);
         for (Sample sample : samples) {
             if (sample.timestampMillis() < oldest) {
-                refused.add(new Refused(sample, Reason.TOO_OLD, Verdict.TOO_OLD.message()));
+                refused.add(new Refused(sample, Reason.TOO_OLD, AppendResult.TOO_OLD.message()));
             } else {
                 byOrigin.computeIfAbsent(origin(sample), _ -> new ArrayList<>()).add(sample);
             }
@@ -331,10 +331,10 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
 
     /// Stores a sample in the selected series of a batch.
     private interface Operation {
-        Verdict apply(Batch batch, Sample sample) throws RefusedSeriesException, IOException;
+        AppendResult apply(Batch batch, Sample sample) throws RefusedSeriesException, IOException;
     }
 
-    private static Verdict add(Batch batch, Sample sample)
+    private static AppendResult add(Batch batch, Sample sample)
             throws RefusedSeriesException, IOException {
         var histogram = sample.histogram();
         return histogram == null
@@ -342,7 +342,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
                 : batch.add(sample.timestampMillis(), histogram);
     }
 
-    private static Verdict replace(Batch batch, Sample sample)
+    private static AppendResult replace(Batch batch, Sample sample)
             throws RefusedSeriesException, IOException {
         var histogram = sample.histogram();
         return histogram == null
@@ -368,7 +368,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
             throws IOException {
         try {
             batch.on(LabelKey.of(sample.labels()));
-            Verdict verdict = operation.apply(batch, sample);
+            AppendResult verdict = operation.apply(batch, sample);
             if (!verdict.isStored()) {
                 refused.add(new Refused(sample, reason(verdict), verdict.message()));
             }
@@ -380,7 +380,7 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
         }
     }
 
-    private static Reason reason(Verdict verdict) {
+    private static Reason reason(AppendResult verdict) {
         return switch (verdict) {
             case DUPLICATE, STORED, STORED_LATE, SAME, OVERRULED, SERIES_GONE -> Reason.DUPLICATE;
             case OUT_OF_ORDER -> Reason.OUT_OF_ORDER;

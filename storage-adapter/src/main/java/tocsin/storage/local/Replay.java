@@ -5,11 +5,11 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Deletion;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.Head;
 import tocsin.storage.head.MemSeries;
-import tocsin.storage.head.Verdict;
 import tocsin.storage.head.Window;
 import tocsin.storage.wal.WalVisitor;
 
@@ -145,8 +145,8 @@ final class Replay implements WalVisitor {
         return !replaced.isEmpty() && replaced.remove(new Slot(ref, timestamp));
     }
 
-    private void stored(MemSeries series, Verdict verdict) {
-        if (verdict == Verdict.STORED_LATE && !deleted.contains(series)) {
+    private void stored(MemSeries series, AppendResult verdict) {
+        if (verdict == AppendResult.STORED_LATE && !deleted.contains(series)) {
             head.storedLate(series, window);
         }
         head.moveMany(window);

@@ -4,7 +4,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.DamageAwareSelector;
 import tocsin.promql.JoinedSeries;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -63,11 +63,12 @@ final class ReplicaJoin implements DamageAwareSelector {
 
     @Override
     @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-    public Selection select(long fromExclusive, long toInclusive, Patience patience)
+    public Selection select(
+            long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
             throws SourceException {
         lock.lock();
         try {
-            Selection now = stored.select(fromExclusive, toInclusive, patience);
+            Selection now = stored.select(fromExclusive, toInclusive, cancellationCheck);
             boolean changed = now != input;
             boolean replicas =
                     changed ? now.series().stream().anyMatch(this::isOfReplica) : hasReplicas;
@@ -76,7 +77,7 @@ final class ReplicaJoin implements DamageAwareSelector {
                 output = now;
                 joined = Map.of();
             } else if (changed || all != joinedAll) {
-                patience.spend(SERIES_COST * now.series().size());
+                cancellationCheck.spend(SERIES_COST * now.series().size());
                 output = new Selection(join(now.series(), all), now.warnings());
             }
             input = now;

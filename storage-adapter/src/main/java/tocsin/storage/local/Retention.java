@@ -4,7 +4,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.block.Block;
 import tocsin.storage.match.ValueTest;
 
@@ -237,7 +237,8 @@ public final class Retention {
 
     private static boolean hasSeries(Block block, Window window) {
         try {
-            return !block.find(ValueTest.of(window.matchers()), Patience.ENDLESS).isEmpty();
+            return !block.find(ValueTest.of(window.matchers()), CancellationCheck.ENDLESS)
+                    .isEmpty();
         } catch (IOException _) {
             return true; // a damaged index may have had them
         }

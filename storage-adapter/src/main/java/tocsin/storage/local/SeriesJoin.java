@@ -1,7 +1,7 @@
 package tocsin.storage.local;
 
 import tocsin.labels.Labels;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.block.BlockSeries;
 
 import java.util.ArrayList;
@@ -38,10 +38,10 @@ final class SeriesJoin {
         }
     }
 
-    static List<Joined> join(List<List<BlockSeries>> lists, Patience patience) {
+    static List<Joined> join(List<List<BlockSeries>> lists, CancellationCheck cancellationCheck) {
         var readings =
                 new PriorityQueue<Reading>((a, b) -> {
-                    patience.spend(COMPARISON);
+                    cancellationCheck.spend(COMPARISON);
                     int order = a.series().labels().compareTo(b.series().labels());
                     return order == 0 ? Integer.compare(a.place, b.place) : order;
                 });
@@ -54,7 +54,7 @@ final class SeriesJoin {
         }
         var joined = new ArrayList<Joined>(longest);
         for (Reading first = readings.poll(); first != null; first = readings.poll()) {
-            patience.spend(COMPARISON);
+            cancellationCheck.spend(COMPARISON);
             BlockSeries series = first.series();
             boolean same = !joined.isEmpty() && joined.getLast().labels().equals(series.labels());
             if (!same) {

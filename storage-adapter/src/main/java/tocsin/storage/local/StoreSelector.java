@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.DamageAwareSelector;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -59,20 +59,21 @@ final class StoreSelector implements DamageAwareSelector {
 
     @Override
     @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same list.
-    public Selection select(long fromExclusive, long toInclusive, Patience patience)
+    public Selection select(
+            long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
             throws SourceException {
         lock.lock();
         try {
             moves = store.moves();
             from = fromExclusive;
             List<Block> overlapping = blocks.overlapping(fromExclusive, toInclusive);
-            List<MemSeries> inHead = head.series(patience);
+            List<MemSeries> inHead = head.series(cancellationCheck);
             if (!overlapping.equals(touched)) {
-                join(overlapping, inHead, patience);
+                join(overlapping, inHead, cancellationCheck);
                 live = null;
             }
             if (inHead != live) {
-                merged = touched.isEmpty() ? List.of() : merge(inHead, patience);
+                merged = touched.isEmpty() ? List.of() : merge(inHead, cancellationCheck);
                 List<? extends Series> series = touched.isEmpty() ? inHead : merged;
                 selection = new Selection(Collections.unmodifiableList(series), List.of());
                 live = inHead;
@@ -103,11 +104,12 @@ final class StoreSelector implements DamageAwareSelector {
     }
 
     /// Searches the blocks that are new, and groups the series of all by their labels.
-    private void join(List<Block> overlapping, List<MemSeries> inHead, Patience patience)
+    private void join(
+            List<Block> overlapping, List<MemSeries> inHead, CancellationCheck cancellationCheck)
             throws SourceException {
         var labels = new HashMap<Labels, Labels>();
         if (!found.keySet().containsAll(overlapping)) {
-            patience.spend(SERIES * (inBlocks.size() + inHead.size()));
+            cancellationCheck.spend(SERIES * (inBlocks.size() + inHead.size()));
             inBlocks.forEach(each -> labels.put(each.labels(), each.labels()));
             inHead.forEach(each -> labels.put(each.labels(), each.labels()));
         }
@@ -115,21 +117,21 @@ final class StoreSelector implements DamageAwareSelector {
         var lists = new ArrayList<List<BlockSeries>>();
         for (Block block : overlapping) {
             List<BlockSeries> of = found.get(block);
-            of = of == null ? search(block, labels, patience) : of;
+            of = of == null ? search(block, labels, cancellationCheck) : of;
             searched.put(block, of);
             lists.add(of);
         }
-        inBlocks = SeriesJoin.join(lists, patience);
+        inBlocks = SeriesJoin.join(lists, cancellationCheck);
         found = searched;
         touched = overlapping;
     }
 
     /// Pairs the series of the blocks with those of the head. All three lists are sorted by labels.
-    private List<MergedSeries> merge(List<MemSeries> inHead, Patience patience) {
+    private List<MergedSeries> merge(List<MemSeries> inHead, CancellationCheck cancellationCheck) {
         int most = Math.max(inBlocks.size(), inHead.size());
-        patience.reserve(MERGED_BYTES * most);
+        cancellationCheck.reserve(MERGED_BYTES * most);
         // Existing series are modified below, so nothing may fail after this.
-        patience.spend(SERIES * most);
+        cancellationCheck.spend(SERIES * most);
         var all = new ArrayList<MergedSeries>(most);
         for (int old = 0, young = 0, known = 0; old < inBlocks.size() || young < inHead.size(); ) {
             int order =
@@ -157,10 +159,11 @@ final class StoreSelector implements DamageAwareSelector {
         return a.equals(b) ? 0 : a.compareTo(b);
     }
 
-    private List<BlockSeries> search(Block block, Map<Labels, Labels> labels, Patience patience)
+    private List<BlockSeries> search(
+            Block block, Map<Labels, Labels> labels, CancellationCheck cancellationCheck)
             throws SourceException {
         try {
-            return block.find(tests, patience, labels);
+            return block.find(tests, cancellationCheck, labels);
         } catch (IOException e) {
             throw new SourceException(
                     "block " + block.meta().ulid() + " cannot be read: " + e.getMessage(), e);

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// @param blockRange the duration of the smallest blocks
 /// @param lateWindow the out-of-order window
 /// @param syncBeforeAnswer whether a write waits for fsync; see `WalSettings`
-/// @param mostExemplars the number of exemplars kept in memory
+/// @param maxExemplars the number of exemplars kept in memory
 /// @param limits the limits on series
 public record StoreSettings(
         Path folder,
@@ -20,7 +20,7 @@ public record StoreSettings(
         Duration blockRange,
         Duration lateWindow,
         boolean syncBeforeAnswer,
-        int mostExemplars,
+        int maxExemplars,
         SeriesLimits limits) {
     private static final int EXEMPLARS = 100_000;
 
@@ -42,8 +42,8 @@ public record StoreSettings(
             throw new IllegalArgumentException(
                     "invalid block range " + blockRange + ", expected at least a minute");
         }
-        if (mostExemplars < 0) {
-            throw new IllegalArgumentException(mostExemplars + " exemplars");
+        if (maxExemplars < 0) {
+            throw new IllegalArgumentException(maxExemplars + " exemplars");
         }
         if (lateWindow.isNegative()) {
             throw new IllegalArgumentException(
@@ -54,7 +54,7 @@ public record StoreSettings(
     /// Returns a copy with other limits of retention.
     public StoreSettings withRetention(RetentionLimits other) {
         return new StoreSettings(
-                folder, other, blockRange, lateWindow, syncBeforeAnswer, mostExemplars, limits);
+                folder, other, blockRange, lateWindow, syncBeforeAnswer, maxExemplars, limits);
     }
 
     /// Returns a copy with another retention time and size.
@@ -70,7 +70,7 @@ public record StoreSettings(
     /// Returns a copy with another out-of-order window.
     public StoreSettings withLateWindow(Duration other) {
         return new StoreSettings(
-                folder, retention, blockRange, other, syncBeforeAnswer, mostExemplars, limits);
+                folder, retention, blockRange, other, syncBeforeAnswer, maxExemplars, limits);
     }
 
     /// Returns a copy with another exemplar capacity.
@@ -82,6 +82,6 @@ public record StoreSettings(
     /// Returns a copy with other limits.
     public StoreSettings withLimits(SeriesLimits other) {
         return new StoreSettings(
-                folder, retention, blockRange, lateWindow, syncBeforeAnswer, mostExemplars, other);
+                folder, retention, blockRange, lateWindow, syncBeforeAnswer, maxExemplars, other);
     }
 }

@@ -3,7 +3,7 @@ package tocsin.storage.match;
 import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,18 +15,18 @@ public final class Search {
 
     /// Returns a new bitmap of the matching series.
     public static RoaringBitmap matching(
-            SearchableIndex index, List<ValueTest> tests, Patience patience) {
+            SearchableIndex index, List<ValueTest> tests, CancellationCheck cancellationCheck) {
         RoaringBitmap result = null;
         for (ValueTest test : bestFirst(tests)) {
             if (test.matchesAbsent()) {
                 continue;
             }
             if (result == null) {
-                result = passing(index, test, patience);
+                result = passing(index, test, cancellationCheck);
             } else if (areFew(result, index, test)) {
-                result = tested(result, index, test, patience);
+                result = tested(result, index, test, cancellationCheck);
             } else {
-                result.and(passing(index, test, patience));
+                result.and(passing(index, test, cancellationCheck));
             }
             if (result.isEmpty()) {
                 return result;
@@ -35,9 +35,9 @@ public final class Search {
         RoaringBitmap left = result == null ? index.all().clone() : result;
         for (ValueTest test : tests) {
             if (test.matchesAbsent() && areFew(left, index, test)) {
-                left = tested(left, index, test, patience);
+                left = tested(left, index, test, cancellationCheck);
             } else if (test.matchesAbsent()) {
-                left.andNot(failing(index, test, patience));
+                left.andNot(failing(index, test, cancellationCheck));
             }
         }
         return left;
@@ -56,10 +56,13 @@ public final class Search {
     }
 
     private static RoaringBitmap tested(
-            RoaringBitmap left, SearchableIndex index, ValueTest test, Patience patience) {
+            RoaringBitmap left,
+            SearchableIndex index,
+            ValueTest test,
+            CancellationCheck cancellationCheck) {
         var passing = new RoaringBitmap();
         for (IntIterator each = left.getIntIterator(); each.hasNext(); ) {
-            patience.spend(ValueTest.WORK);
+            cancellationCheck.spend(ValueTest.WORK);
             int series = each.next();
             if (test.passes(index.value(series, test.name()))) {
                 passing.add(series);
@@ -69,36 +72,39 @@ public final class Search {
     }
 
     /// The series that have the label, with a value that passes.
-    private static RoaringBitmap passing(SearchableIndex index, ValueTest test, Patience patience) {
+    private static RoaringBitmap passing(
+            SearchableIndex index, ValueTest test, CancellationCheck cancellationCheck) {
         if (test.isNegative()) {
             RoaringBitmap rest = index.having(test.name()).clone();
-            rest.andNot(named(index, test, patience));
+            rest.andNot(named(index, test, cancellationCheck));
             return rest;
         }
         return test.namesEverything()
                 ? index.having(test.name()).clone()
-                : named(index, test, patience);
+                : named(index, test, cancellationCheck);
     }
 
     /// The series that have the label, with a value that does not pass.
-    private static RoaringBitmap failing(SearchableIndex index, ValueTest test, Patience patience) {
+    private static RoaringBitmap failing(
+            SearchableIndex index, ValueTest test, CancellationCheck cancellationCheck) {
         if (test.isNegative()) {
-            return named(index, test, patience);
+            return named(index, test, cancellationCheck);
         }
         if (test.namesEverything()) {
             return new RoaringBitmap();
         }
         RoaringBitmap rest = index.having(test.name()).clone();
-        rest.andNot(named(index, test, patience));
+        rest.andNot(named(index, test, cancellationCheck));
         return rest;
     }
 
-    private static RoaringBitmap named(SearchableIndex index, ValueTest test, Patience patience) {
+    private static RoaringBitmap named(
+            SearchableIndex index, ValueTest test, CancellationCheck cancellationCheck) {
         if (test.namesEverything()) {
             return index.having(test.name());
         }
         var union = new RoaringBitmap();
-        index.addNamed(test, union, patience);
+        index.addNamed(test, union, cancellationCheck);
         return union;
     }
 }

@@ -2,7 +2,7 @@ package tocsin.storage.match;
 
 import org.roaringbitmap.RoaringBitmap;
 
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 
 /// The index operations that a search needs. Returned bitmaps must not be modified.
 public interface SearchableIndex {
@@ -23,5 +23,5 @@ public interface SearchableIndex {
     }
 
     /// Adds the series that match the test, ignoring its negation.
-    void addNamed(ValueTest test, RoaringBitmap into, Patience patience);
+    void addNamed(ValueTest test, RoaringBitmap into, CancellationCheck cancellationCheck);
 }

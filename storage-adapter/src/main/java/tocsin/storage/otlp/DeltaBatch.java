@@ -3,10 +3,10 @@ package tocsin.storage.otlp;
 import tocsin.labels.Labels;
 import tocsin.promql.histogram.Histograms;
 import tocsin.promql.value.FloatHistogram;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.RefusedSeriesException;
-import tocsin.storage.head.Verdict;
 import tocsin.storage.otlp.StoredTotals.Lookup;
 
 import java.io.IOException;
@@ -157,7 +157,7 @@ final class DeltaBatch {
             throws IOException {
         try {
             batch.on(LabelKey.of(series));
-            Verdict verdict = append(delta, totals);
+            AppendResult verdict = append(delta, totals);
             if (!verdict.isStored()) {
                 delta.rejection().accept(verdict.message() + " for series " + series);
             }
@@ -166,7 +166,7 @@ final class DeltaBatch {
         }
     }
 
-    private Verdict append(Delta delta, NavigableMap<Long, Total> totals)
+    private AppendResult append(Delta delta, NavigableMap<Long, Total> totals)
             throws RefusedSeriesException, IOException {
         Total change = delta.change();
         if (totals.isEmpty()) {
@@ -191,9 +191,9 @@ final class DeltaBatch {
             boolean isRetry =
                     present.amount() == before.plus(change).amount()
                             || present.amount() == before.amount();
-            return isRetry ? Verdict.SAME : Verdict.DUPLICATE;
+            return isRetry ? AppendResult.SAME : AppendResult.DUPLICATE;
         }
-        Verdict marked = store(delta.at(), before, totals);
+        AppendResult marked = store(delta.at(), before, totals);
         return marked.isStored()
                 ? store(last.getKey() + 1, last.getValue().plus(change), totals)
                 : marked;
@@ -208,10 +208,10 @@ final class DeltaBatch {
         }
     }
 
-    private Verdict store(long at, Total total, NavigableMap<Long, Total> totals)
+    private AppendResult store(long at, Total total, NavigableMap<Long, Total> totals)
             throws RefusedSeriesException, IOException {
         FloatHistogram histogram = total.histogram();
-        Verdict verdict =
+        AppendResult verdict =
                 histogram == null
                         ? batch.add(at, total.value())
                         : batch.add(

@@ -81,9 +81,9 @@ final class OtlpNames {
     /// The metric name, without a `_bucket`, `_sum` or `_count` suffix.
     String metric(OtlpMetric metric) throws RefusedPointException {
         String name = metric.name();
-        if (name.length() + metric.unit().length() > SeriesLimits.MOST_CHARACTERS) {
+        if (name.length() + metric.unit().length() > SeriesLimits.MAX_CHARACTERS) {
             throw new RefusedPointException(
-                    "a name of more than " + SeriesLimits.MOST_CHARACTERS + " characters");
+                    "a name of more than " + SeriesLimits.MAX_CHARACTERS + " characters");
         }
         if (!rules.escapesNames()) {
             String whole = rules.addsSuffixes() ? suffixed(metric) : name;

@@ -8,11 +8,11 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.reason.Reason;
 import tocsin.storage.chunk.IntHistogram;
 import tocsin.storage.ha.ReplicaFilter;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.LabelKey;
 import tocsin.storage.head.RefusedSeriesException;
-import tocsin.storage.head.Verdict;
 import tocsin.storage.ingest.HistogramRules;
 import tocsin.storage.ingest.RejectionListener;
 
@@ -291,7 +291,7 @@ final class OtlpPointWriter {
         }
     }
 
-    private void note(Verdict verdict, Labels series) {
+    private void note(AppendResult verdict, Labels series) {
         if (!verdict.isStored()) {
             note(verdict.reason(), series, verdict.message() + " for series " + series);
         }

@@ -68,9 +68,9 @@ final class OtlpResource {
 
     private static void dropEmptyAndLimit(Map<String, String> labels) throws RefusedPointException {
         labels.values().removeIf(String::isEmpty);
-        if (labels.size() > SeriesLimits.MOST_LABELS) {
+        if (labels.size() > SeriesLimits.MAX_LABELS) {
             throw new RefusedPointException(
-                    labels.size() + " labels, at most " + SeriesLimits.MOST_LABELS);
+                    labels.size() + " labels, at most " + SeriesLimits.MAX_LABELS);
         }
     }
 
@@ -110,9 +110,9 @@ final class OtlpResource {
         for (var label : labels.entrySet()) {
             characters += label.getKey().length() + label.getValue().length();
         }
-        if (characters > SeriesLimits.MOST_CHARACTERS) {
+        if (characters > SeriesLimits.MAX_CHARACTERS) {
             throw new RefusedPointException(
-                    "labels of more than " + SeriesLimits.MOST_CHARACTERS + " characters");
+                    "labels of more than " + SeriesLimits.MAX_CHARACTERS + " characters");
         }
     }
 

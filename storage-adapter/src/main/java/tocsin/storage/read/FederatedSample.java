@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.histogram.Histograms;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.FloatHistogram;
@@ -39,7 +39,7 @@ public record FederatedSample(
             List<List<Matcher>> selectors,
             long after,
             long until,
-            Patience memory)
+            CancellationCheck memory)
             throws SourceException {
         var seen = new HashSet<Labels>();
         var found = new ArrayList<FederatedSample>();

@@ -7,7 +7,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.memory.Footprint;
 import tocsin.promql.Merging;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.chunk.Chunk;
@@ -42,22 +42,23 @@ final class ReadAnswer {
     private static final long SAMPLE_BYTES = 24;
 
     private final Map<Labels, SampleBuffer> found = new TreeMap<>();
-    private final long mostSamples;
-    private final Patience patience;
+    private final long maxSamples;
+    private final CancellationCheck cancellationCheck;
     private long samples;
 
-    private ReadAnswer(long mostSamples, Patience patience) {
-        this.mostSamples = mostSamples;
-        this.patience = patience;
+    private ReadAnswer(long maxSamples, CancellationCheck cancellationCheck) {
+        this.maxSamples = maxSamples;
+        this.cancellationCheck = cancellationCheck;
     }
 
     /// The series of a response, sorted by labels.
     ///
     /// @throws CorruptDataException if it is malformed or too large
-    static List<Series> read(String contentType, byte[] body, long mostSamples, Patience patience)
+    static List<Series> read(
+            String contentType, byte[] body, long maxSamples, CancellationCheck cancellationCheck)
             throws CorruptDataException {
-        patience.reserve(body.length);
-        var answer = new ReadAnswer(mostSamples, patience);
+        cancellationCheck.reserve(body.length);
+        var answer = new ReadAnswer(maxSamples, cancellationCheck);
         if (contentType.startsWith(FRAMES)) {
             answer.frames(body);
         } else {
@@ -76,7 +77,7 @@ final class ReadAnswer {
                 throw new CorruptDataException(
                         "invalid uncompressed response size: " + length + " bytes");
             }
-            patience.reserve(length);
+            cancellationCheck.reserve(length);
             byte[] message = new byte[length];
             int got = snappy.decompress(packed, 0, packed.length, message, 0, length);
             return got == length ? message : Arrays.copyOf(message, got);
@@ -237,11 +238,11 @@ final class ReadAnswer {
 
     /// A series may come in several frames.
     private void add(Labels labels, SampleBuffer more) throws CorruptDataException {
-        patience.spend(SERIES + DECODED * more.size());
-        patience.reserve(SERIES_BYTES + Footprint.of(labels) + SAMPLE_BYTES * more.size());
+        cancellationCheck.spend(SERIES + DECODED * more.size());
+        cancellationCheck.reserve(SERIES_BYTES + Footprint.of(labels) + SAMPLE_BYTES * more.size());
         samples += more.size();
-        if (samples > mostSamples) {
-            throw new CorruptDataException("response has more than " + mostSamples + " samples");
+        if (samples > maxSamples) {
+            throw new CorruptDataException("response has more than " + maxSamples + " samples");
         }
         SampleBuffer before = found.get(labels);
         if (before == null) {

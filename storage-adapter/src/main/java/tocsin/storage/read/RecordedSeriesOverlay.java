@@ -3,7 +3,7 @@ package tocsin.storage.read;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.Merging;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
@@ -39,12 +39,16 @@ public final class RecordedSeriesOverlay implements SeriesSource {
         Selector recorded = local.prepare(matchers);
         return new Selector() {
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience)
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                     throws SourceException {
-                Selection selection = stored.select(fromExclusive, toInclusive, patience);
+                Selection selection = stored.select(fromExclusive, toInclusive, cancellationCheck);
                 Set<String> names = recordedNames.get();
                 List<Series> own =
-                        recorded.select(fromExclusive, toInclusive, patience).series().stream()
+                        recorded
+                                .select(fromExclusive, toInclusive, cancellationCheck)
+                                .series()
+                                .stream()
                                 .filter(series ->
                                         names.contains(series.labels().get(Labels.METRIC_NAME)))
                                 .toList();

@@ -5,7 +5,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.promql.ScopedSource;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
@@ -34,7 +34,7 @@ public final class RemoteReadServer {
     private static final long COPIES = 5;
 
     private final SeriesSource source;
-    private final Patience memory;
+    private final CancellationCheck memory;
     private final Supplier<Labels> external;
     private final Limits limits;
     private final Semaphore gate;
@@ -88,12 +88,15 @@ public final class RemoteReadServer {
     ///
     /// @param external the current external labels
     public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) {
-        this(source, external, limits, Patience.ENDLESS);
+        this(source, external, limits, CancellationCheck.ENDLESS);
     }
 
     /// Serves a source, and reserves the memory of selections and buffered responses from `memory`.
     public RemoteReadServer(
-            SeriesSource source, Supplier<Labels> external, Limits limits, Patience memory) {
+            SeriesSource source,
+            Supplier<Labels> external,
+            Limits limits,
+            CancellationCheck memory) {
         this.memory = memory;
         this.source = source;
         this.external = external;

@@ -5,7 +5,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryLimitException;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.read.ReadRequest.Query;
@@ -54,8 +54,8 @@ public final class RemoteReadSource implements SeriesSource {
     /// @param servers endpoints to try in order, such as `http://prometheus:9090/api/v1/read`
     /// @param timeout for each request
     /// @param chunks whether to prefer streamed chunks, which cost the server less
-    /// @param mostSamples the maximum in one response
-    public record Settings(List<URI> servers, Duration timeout, boolean chunks, long mostSamples) {
+    /// @param maxSamples the maximum in one response
+    public record Settings(List<URI> servers, Duration timeout, boolean chunks, long maxSamples) {
         /// Validates the settings and copies the list.
         public Settings {
             servers = List.copyOf(servers);
@@ -91,14 +91,15 @@ public final class RemoteReadSource implements SeriesSource {
                         .toList();
         return new Selector() {
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience)
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                     throws SourceException {
                 long from = fromExclusive == Long.MAX_VALUE ? fromExclusive : fromExclusive + 1;
                 if (isAll) {
                     long end = Math.min(toInclusive, clock.millis());
                     from = Math.max(from, end - RECENT.toMillis());
                 }
-                return ask(new Query(from, toInclusive, own), patience);
+                return ask(new Query(from, toInclusive, own), cancellationCheck);
             }
 
             @Override
@@ -106,7 +107,7 @@ public final class RemoteReadSource implements SeriesSource {
         };
     }
 
-    private Selection ask(Query query, Patience patience) throws SourceException {
+    private Selection ask(Query query, CancellationCheck cancellationCheck) throws SourceException {
         List<Integer> forms =
                 settings.chunks()
                         ? List.of(ReadRequest.CHUNKS, ReadRequest.SAMPLES)
@@ -115,14 +116,14 @@ public final class RemoteReadSource implements SeriesSource {
         var failures = new StringBuilder();
         for (URI server : settings.servers()) {
             try {
-                Transport.Answer answer = post(server, body, patience);
+                Transport.Answer answer = post(server, body, cancellationCheck);
                 if (answer.status() / 100 == 2) {
                     return new Selection(
                             ReadAnswer.read(
                                     answer.contentType(),
                                     answer.body(),
-                                    settings.mostSamples(),
-                                    patience),
+                                    settings.maxSamples(),
+                                    cancellationCheck),
                             List.of());
                 }
                 String reason = RemoteErrors.describe(answer.status(), answer.body());
@@ -142,13 +143,14 @@ public final class RemoteReadSource implements SeriesSource {
     }
 
     /// Posts from a separate thread, which is interrupted if the query is cancelled.
-    private Transport.Answer post(URI server, byte[] body, Patience patience) throws IOException {
+    private Transport.Answer post(URI server, byte[] body, CancellationCheck cancellationCheck)
+            throws IOException {
         var asked =
                 new FutureTask<>(() -> transport.post(server, HEADERS, body, settings.timeout()));
         Thread.ofVirtual().name("remote-read").start(asked);
         try {
             while (true) {
-                patience.ask();
+                cancellationCheck.ask();
                 try {
                     return asked.get(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException _) {

@@ -56,9 +56,9 @@ final class Lane {
     }
 
     /// The next request: as much of the first message, and as many following ones, as fit.
-    Request begin(int mostSamples) {
+    Request begin(int requestLimit) {
         busy = true;
-        int room = (int) Math.min(mostSamples, maxSamples);
+        int room = (int) Math.min(requestLimit, maxSamples);
         Queued first = waiting.element();
         if (alone > 0 || sentOfFirst > 0 || first.samples() > room) {
             return new Request(
@@ -113,7 +113,7 @@ final class Lane {
     }
 
     /// Backs off before a retry.
-    Duration fail(Request request, Delivery.TryLater failure) {
+    Duration fail(Request request, RemoteWriteResult.Retryable failure) {
         if (failure.throttled()
                 && request.samples() > 1
                 && throttledFor.compareTo(HALVE_AFTER) >= 0) {

@@ -2,7 +2,7 @@ package tocsin.storage.remote;
 
 import tocsin.labels.Matcher;
 import tocsin.memory.Footprint;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expressions;
@@ -57,9 +57,10 @@ final class QueryHistory implements QuerySource {
                 matchers.stream().map(Matcher::toString).collect(Collectors.joining(",", "{", "}"));
         return new Selector() {
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience)
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                     throws SourceException {
-                return fetch(selector, fromExclusive, toInclusive, patience);
+                return fetch(selector, fromExclusive, toInclusive, cancellationCheck);
             }
 
             @Override
@@ -67,7 +68,8 @@ final class QueryHistory implements QuerySource {
         };
     }
 
-    private Selection fetch(String selector, long from, long to, Patience patience)
+    private Selection fetch(
+            String selector, long from, long to, CancellationCheck cancellationCheck)
             throws SourceException {
         List<Sample> samples;
         try {
@@ -77,8 +79,8 @@ final class QueryHistory implements QuerySource {
         } catch (EvaluationException e) {
             throw new SourceException(String.valueOf(e.getMessage()), e);
         }
-        patience.ask();
-        patience.reserve(SAMPLE_BYTES * samples.size());
+        cancellationCheck.ask();
+        cancellationCheck.reserve(SAMPLE_BYTES * samples.size());
         var fetched = new MemorySeries();
         // Of several samples with one timestamp, the first is kept.
         var _ = fetched.append(samples);
@@ -86,7 +88,8 @@ final class QueryHistory implements QuerySource {
             Selection selection = all.select(from, to);
             selection
                     .series()
-                    .forEach(each -> patience.reserve(SERIES_BYTES + Footprint.of(each.labels())));
+                    .forEach(each ->
+                            cancellationCheck.reserve(SERIES_BYTES + Footprint.of(each.labels())));
             return selection;
         }
     }

@@ -38,9 +38,9 @@ final class Receipts {
     }
 
     /// Records the response to a request.
-    void answered(Delivery delivery) {
+    void answered(RemoteWriteResult delivery) {
         delay =
-                delivery instanceof Delivery.TryLater later
+                delivery instanceof RemoteWriteResult.Retryable later
                         ? Optional.of(
                                 "the results are queued, because writing them failed: "
                                         + later.cause())

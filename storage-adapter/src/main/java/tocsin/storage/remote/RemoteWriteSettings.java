@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /// @param external the current external labels; a sample's own labels take precedence
 /// @param timeout for each request
 /// @param samplesPerMessage the maximum in one request
-/// @param mostPending the queue's capacity in samples; when it is full, new samples are rejected
-///   and older ones kept
+/// @param maxPending the queue's capacity in samples; when it is full, new samples are rejected and
+///   older ones kept
 public record RemoteWriteSettings(
         String name,
         URI target,
@@ -23,7 +23,7 @@ public record RemoteWriteSettings(
         int samplesPerMessage,
         int minShards,
         int maxShards,
-        int mostPending) {
+        int maxPending) {
     /// Prometheus's defaults, with a queue of a million samples: about 40 MB of memory and disk.
     public static RemoteWriteSettings of(String name, URI target) {
         return new RemoteWriteSettings(

@@ -139,7 +139,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     private long capacity() {
         long others =
                 sharers.stream().mapToLong(each -> each.queue.pending()).sum() - queue.pending();
-        return Math.max(settings.mostPending() - others, settings.mostPending() / sharers.size());
+        return Math.max(settings.maxPending() - others, settings.maxPending() / sharers.size());
     }
 
     @Override
@@ -155,7 +155,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
 
     @Override
     public Optional<String> check() {
-        return Delivery.check(transport, settings);
+        return RemoteWriteResult.check(transport, settings);
     }
 
     @Override
@@ -299,7 +299,8 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         if (!described.isEmpty()) {
             byte[] message = WriteMessage.metadata(List.copyOf(described));
             io.execute(() -> {
-                Delivery delivery = Delivery.attempt(transport, settings, message);
+                RemoteWriteResult delivery =
+                        RemoteWriteResult.attempt(transport, settings, message);
                 LOG.atDebug().addKeyValue("outcome", delivery).log("Metadata sent");
             });
         }
@@ -345,7 +346,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         long began = loop.monotonicNanos();
         io.execute(() -> {
             byte[] message = next.body();
-            Delivery delivery = Delivery.attempt(transport, settings, message);
+            RemoteWriteResult delivery = RemoteWriteResult.attempt(transport, settings, message);
             loop.execute(() -> {
                 Duration took = Duration.ofNanos(loop.monotonicNanos() - began);
                 metrics.took().observe(took.toNanos() / 1e9);
@@ -355,12 +356,13 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
         });
     }
 
-    private void delivered(Lane lane, Lane.Request request, Delivery delivery, Duration took) {
+    private void delivered(
+            Lane lane, Lane.Request request, RemoteWriteResult delivery, Duration took) {
         List<Queued> messages = request.messages();
         int samples = request.samples();
         receipts.answered(delivery);
         switch (delivery) {
-            case Delivery.Taken() -> {
+            case RemoteWriteResult.Taken() -> {
                 logRecovery();
                 metrics.sent().inc(samples);
                 sharding.sent(samples, took);
@@ -370,19 +372,19 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                 }
                 done(lane, request);
             }
-            case Delivery.Refused refused when refused.tooLarge() && samples > 1 -> {
+            case RemoteWriteResult.Refused refused when refused.tooLarge() && samples > 1 -> {
                 lane.halve(request);
                 lane.resume();
                 send();
             }
-            case Delivery.Refused(String cause, _) when messages.size() > 1 -> {
+            case RemoteWriteResult.Refused(String cause, _) when messages.size() > 1 -> {
                 LOG.atDebug()
                         .addKeyValue("err", cause)
                         .log("Remote write batch rejected; retrying its messages individually");
                 lane.apart(request);
                 send();
             }
-            case Delivery.Refused(String cause, _) -> {
+            case RemoteWriteResult.Refused(String cause, _) -> {
                 receipts.rejected(messages.getFirst(), cause);
                 metrics.failed().inc(samples);
                 LOG.atError()
@@ -392,7 +394,7 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
                         .log("Remote write target rejected samples; dropping them");
                 done(lane, request);
             }
-            case Delivery.TryLater failure -> {
+            case RemoteWriteResult.Retryable failure -> {
                 metrics.retried().inc(samples);
                 logFailure(failure.cause());
                 loop.after(
@@ -442,14 +444,14 @@ public final class RemoteWriteSink implements SampleSink, AutoCloseable {
     /// Waits until all appended samples are sent or rejected.
     ///
     /// @return false on timeout
-    public boolean drained(Duration patience) throws InterruptedException {
+    public boolean drained(Duration timeout) throws InterruptedException {
         var done = new CompletableFuture<Void>();
         loop.execute(() -> {
             waiting.add(done);
             signalIfDrained();
         });
         try {
-            done.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+            done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (ExecutionException | TimeoutException _) {
             return false;

@@ -1,7 +1,7 @@
 package tocsin.storage.replication;
 
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.SampleCoverage;
@@ -28,10 +28,12 @@ public final class CoverageWarnings implements SeriesSource {
         Selector selector = store.prepare(matchers);
         return new Selector() {
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience)
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                     throws SourceException {
                 long since = coverage.completeSince();
-                Selection selection = selector.select(fromExclusive, toInclusive, patience);
+                Selection selection =
+                        selector.select(fromExclusive, toInclusive, cancellationCheck);
                 return since <= fromExclusive
                         ? selection
                         : new Selection(selection.series(), List.of(warning(since)));

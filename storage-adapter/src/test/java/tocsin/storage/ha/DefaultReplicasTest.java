@@ -166,7 +166,7 @@ final class DefaultReplicasTest {
     }
 
     private List<Result.Sample> query(String text) {
-        return samples(engine.instant(text, now(), Engine.Wishes.none()));
+        return samples(engine.instant(text, now(), Engine.QueryOptions.none()));
     }
 
     private List<Double> values(String text) {
@@ -341,7 +341,7 @@ final class DefaultReplicasTest {
                 () ->
                         expected.forEach((rule, value) -> {
                             List<Result.Sample> result =
-                                    samples(rule.instant(now(), Engine.Wishes.none()));
+                                    samples(rule.instant(now(), Engine.QueryOptions.none()));
                             if (upgraded) {
                                 assertThat(result).hasSize(1);
                                 assertThat(result.getFirst().value())

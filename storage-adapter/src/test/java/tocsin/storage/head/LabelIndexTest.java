@@ -8,7 +8,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.match.ValueTest;
 
 import java.util.ArrayList;
@@ -60,7 +60,7 @@ class LabelIndexTest {
                 matchers.add(matcher(random));
             }
             LabelIndex.Found found =
-                    index.find(ValueTest.of(matchers), List.of(), Patience.ENDLESS);
+                    index.find(ValueTest.of(matchers), List.of(), CancellationCheck.ENDLESS);
             assertThat(found.series().stream().map(MemSeries::labels))
                     .as("%s", matchers)
                     .containsExactlyInAnyOrderElementsOf(
@@ -92,7 +92,7 @@ class LabelIndexTest {
             }
             live.sort(Comparator.comparing(MemSeries::labels));
 
-            assertThat(selector.series(Patience.ENDLESS)).isEqualTo(live);
+            assertThat(selector.series(CancellationCheck.ENDLESS)).isEqualTo(live);
         }
     }
 
@@ -102,7 +102,7 @@ class LabelIndexTest {
         var index = new LabelIndex();
         add(index, "a", 1_000, random);
         var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
-        List<MemSeries> first = selector.series(Patience.ENDLESS);
+        List<MemSeries> first = selector.series(CancellationCheck.ENDLESS);
         index.drop(add(index, "b", 2_000, random).subList(0, 10));
 
         var work = new LongAdder();

@@ -176,7 +176,7 @@ class MappedChunksTest {
             Window window = bounds.replay();
             for (int i = 0; i < limit; i++) {
                 long bits = Double.doubleToRawLongBits(value(i));
-                assertThat(series.append(i * 1000L, bits, window)).isEqualTo(Verdict.STORED);
+                assertThat(series.append(i * 1000L, bits, window)).isEqualTo(AppendResult.STORED);
                 head.moveAll(window);
                 appended.set(i + 1L);
             }

@@ -21,10 +21,10 @@ import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.Chunk;
 import tocsin.storage.chunk.ChunkedSeries;
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.Exemplars.Exemplar;
 import tocsin.storage.head.LabelKey;
-import tocsin.storage.head.Verdict;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -100,14 +100,14 @@ class HeadSnapshotsTest {
                 batch.on(LabelKey.of(labels(s)));
                 int step = (int) ((now - START) / 15_000);
                 boolean stale = random.nextInt(50) == 0;
-                Verdict verdict =
+                AppendResult verdict =
                         switch (s % 5) {
                             case 0 -> batch.add(now, integers(step, stale));
                             case 1 -> batch.add(now, integers(step, stale).toFloat());
                             default ->
                                     batch.add(now, stale ? StaleMarker.VALUE : random.nextInt(9));
                         };
-                assertThat(verdict).isEqualTo(Verdict.STORED);
+                assertThat(verdict).isEqualTo(AppendResult.STORED);
                 if (reorders && s % 5 == 2 && random.nextInt(4) == 0) {
                     batch.add(now - 1 - random.nextInt(900_000), 0.5);
                     batch.add(new Exemplar(Labels.of("trace", "t" + now), s, now));
@@ -251,6 +251,6 @@ class HeadSnapshotsTest {
         open();
         Batch again = store.batch();
         again.on(LabelKey.of(Labels.of("__name__", "h")));
-        assertThat(again.add(now, last)).isEqualTo(Verdict.SAME);
+        assertThat(again.add(now, last)).isEqualTo(AppendResult.SAME);
     }
 }

@@ -222,8 +222,8 @@ class LongWindowsTest {
     }
 
     private void compare(Prepared rule, long at, double tolerance) {
-        Result kept = rule.instant(at, Engine.Wishes.none());
-        Result scanned = engine.instant(rule.text(), at, Engine.Wishes.none());
+        Result kept = rule.instant(at, Engine.QueryOptions.none());
+        Result scanned = engine.instant(rule.text(), at, Engine.QueryOptions.none());
         Map<Labels, double[]> actual = numbers(kept);
         Map<Labels, double[]> expected = numbers(scanned);
         String place = rule.text() + " at +" + (at - START);
@@ -291,13 +291,13 @@ class LongWindowsTest {
         long now = START + 50 * HOUR;
         fill(START, now);
         try (Prepared rule = engine.prepare(text)) {
-            long whole = rule.instant(now, Engine.Wishes.none()).stats().samplesRead();
-            rule.instant(now, Engine.Wishes.none());
+            long whole = rule.instant(now, Engine.QueryOptions.none()).stats().samplesRead();
+            rule.instant(now, Engine.QueryOptions.none());
             long read = 0;
             int evaluations = 500;
             for (int i = 0; i < evaluations; i++, now += INTERVAL) {
                 fill(now, now + 1);
-                read += rule.instant(now, Engine.Wishes.none()).stats().samplesRead();
+                read += rule.instant(now, Engine.QueryOptions.none()).stats().samplesRead();
             }
             assertThat(read / evaluations).isBetween(1L, whole / 50);
             assertThat(caches.used()).isBetween(1L, 500_000L);
@@ -311,8 +311,8 @@ class LongWindowsTest {
         fill(START, now);
         store.maintain(Instant.ofEpochMilli(now));
         var isFirst = new AtomicBoolean(true);
-        Engine.Wishes interrupted =
-                Engine.Wishes.none()
+        Engine.QueryOptions interrupted =
+                Engine.QueryOptions.none()
                         .withView((SeriesSource.Series selected) -> {
                             try {
                                 if (isFirst.getAndSet(false)) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.FloatHistogram.Spans;
@@ -262,7 +262,7 @@ class RemoteReadTest {
     void decodedSamplesAreReservedFromTheQuerysMemory() throws Exception {
         var reserved = new AtomicLong();
         var query =
-                new Patience() {
+                new CancellationCheck() {
                     @Override
                     public void spend(long work) {}
 

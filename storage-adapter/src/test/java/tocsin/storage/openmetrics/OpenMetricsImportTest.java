@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.block.Block;
 import tocsin.storage.block.BlockFolders;
@@ -40,7 +40,7 @@ class OpenMetricsImportTest {
         assertThat(BlockFolders.list(out)).hasSameSizeAs(metas);
         for (Path each : BlockFolders.list(out)) {
             var block = Block.open(each);
-            for (var series : block.find(ValueTest.of(List.of(ALL)), Patience.ENDLESS)) {
+            for (var series : block.find(ValueTest.of(List.of(ALL)), CancellationCheck.ENDLESS)) {
                 var samples = new SampleBuffer();
                 series.read(Long.MIN_VALUE, Long.MAX_VALUE, samples);
                 for (int i = 0; i < samples.size(); i++) {
@@ -80,10 +80,10 @@ class OpenMetricsImportTest {
                                 + " 1565133714000=-0.0015");
     }
 
-    private void refuses(String text, String why) {
+    private void refuses(String text, String reason) {
         assertThatThrownBy(() -> imported(text, Labels.EMPTY))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining(why);
+                .hasMessageContaining(reason);
         assertThat(folder.resolve("out").toFile().list()).as(text).isNullOrEmpty();
     }
 

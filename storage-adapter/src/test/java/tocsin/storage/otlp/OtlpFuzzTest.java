@@ -76,8 +76,8 @@ class OtlpFuzzTest {
                             bytes -> {
                                 OtlpOutcome outcome = receiver.write(bytes);
                                 assertThat(outcome).isNotInstanceOf(OtlpOutcome.Failed.class);
-                                if (outcome instanceof OtlpOutcome.Unreadable(String why)) {
-                                    throw new IOException(why);
+                                if (outcome instanceof OtlpOutcome.Unreadable(String reason)) {
+                                    throw new IOException(reason);
                                 }
                             });
             assertThat(refused).isPositive();

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import tocsin.labels.Labels;
 import tocsin.promql.parse.Parser;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.Spans;
 import tocsin.promql.value.StaleMarker;
@@ -67,7 +67,7 @@ final class ExpositionTest {
                     List.of(Parser.selector("{site!=''}"), Parser.selector("{__name__=~'up|h'}"));
 
             List<FederatedSample> samples =
-                    FederatedSample.select(store, selectors, 1000, 4000, Patience.ENDLESS);
+                    FederatedSample.select(store, selectors, 1000, 4000, CancellationCheck.ENDLESS);
 
             assertThat(text("*/*", samples, Labels.of("site", "eu")))
                     .isEqualTo(

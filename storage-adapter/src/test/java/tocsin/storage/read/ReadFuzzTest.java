@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.Mutants;
 import tocsin.storage.chunk.OpenXor;
 import tocsin.storage.codec.ByteOut;
@@ -61,13 +61,16 @@ class ReadFuzzTest {
                                         "application/x-protobuf",
                                         Transport.packed(bytes),
                                         MOST,
-                                        Patience.ENDLESS));
+                                        CancellationCheck.ENDLESS));
         int within =
                 Mutants.refused(
                         Transport.packed(plain),
                         bytes ->
                                 ReadAnswer.read(
-                                        "application/x-protobuf", bytes, MOST, Patience.ENDLESS));
+                                        "application/x-protobuf",
+                                        bytes,
+                                        MOST,
+                                        CancellationCheck.ENDLESS));
         assertThat(below).isPositive();
         assertThat(within).isPositive();
     }
@@ -96,7 +99,7 @@ class ReadFuzzTest {
                                     "application/x-streamed-protobuf",
                                     out.toBytes(),
                                     MOST,
-                                    Patience.ENDLESS);
+                                    CancellationCheck.ENDLESS);
                         });
         assertThat(refused).isPositive();
     }

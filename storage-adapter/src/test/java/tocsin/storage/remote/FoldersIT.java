@@ -14,9 +14,9 @@ import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.FloatHistogram.Spans;
 import tocsin.promql.value.StaleMarker;
 import tocsin.storage.chunk.IntHistogram;
+import tocsin.storage.head.AppendResult;
 import tocsin.storage.head.Batch;
 import tocsin.storage.head.LabelKey;
-import tocsin.storage.head.Verdict;
 import tocsin.storage.local.Contents;
 import tocsin.storage.local.DataFolder;
 import tocsin.storage.local.LocalStore;
@@ -74,13 +74,13 @@ class FoldersIT {
             for (int s = 0; s < 6; s++) {
                 batch.on(LabelKey.of(Labels.of("__name__", "m" + s, "n", "ö" + s)));
                 boolean ends = at % 5000 == 0;
-                Verdict verdict =
+                AppendResult verdict =
                         switch (s) {
                             case 0 -> batch.add(time, histogram(at));
                             case 1 -> batch.add(time, histogram(at).toFloat());
                             default -> batch.add(time, ends ? StaleMarker.VALUE : at * s % 1001);
                         };
-                assertThat(verdict).isEqualTo(Verdict.STORED);
+                assertThat(verdict).isEqualTo(AppendResult.STORED);
             }
             batch.commit();
         }
@@ -90,8 +90,8 @@ class FoldersIT {
         Batch batch = store.batch();
         batch.on(LabelKey.of(Labels.of("__name__", "m2", "n", "ö2")));
         for (int i = 0; i < 50; i++) {
-            Verdict late = batch.add(start + hour * HOUR.toMillis() + 1 + i * 1000L, 0.5);
-            assertThat(late).isEqualTo(Verdict.STORED_LATE);
+            AppendResult late = batch.add(start + hour * HOUR.toMillis() + 1 + i * 1000L, 0.5);
+            assertThat(late).isEqualTo(AppendResult.STORED_LATE);
         }
         batch.commit();
     }

@@ -61,11 +61,11 @@ class RemoteWriteSinkTest {
         return new Answer(status, "", status == 429 ? "7" : "", new byte[0]);
     }
 
-    private RemoteWriteSink sink(int mostPending) {
-        return sink(mostPending, 2, this::post);
+    private RemoteWriteSink sink(int maxPending) {
+        return sink(maxPending, 2, this::post);
     }
 
-    private RemoteWriteSink sink(int mostPending, int perRequest, Transport transport) {
+    private RemoteWriteSink sink(int maxPending, int perRequest, Transport transport) {
         var settings =
                 new RemoteWriteSettings(
                         "there",
@@ -75,7 +75,7 @@ class RemoteWriteSinkTest {
                         perRequest,
                         1,
                         50,
-                        mostPending);
+                        maxPending);
         var metrics = new RemoteWriteMetrics(new PrometheusRegistry());
         return RemoteWriteSink.start(settings, disk, loop, Runnable::run, transport, metrics);
     }

@@ -1,7 +1,7 @@
 package tocsin.simulation;
 
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendResult;
 import tocsin.simulation.RandomRouting.Endpoint;
 
 import java.time.Duration;
@@ -59,7 +59,7 @@ final class DeliveryInvariants {
             Set<Episode> firing,
             Set<Episode> resolved,
             boolean accepted,
-            Delivery response) {
+            SendResult response) {
         boolean isDigest() {
             return notification.groupKey().startsWith("digest");
         }
@@ -165,7 +165,7 @@ final class DeliveryInvariants {
             return;
         }
         duplicates++;
-        if (before.response() instanceof Delivery.Delivered && !hasFaultSince(before)) {
+        if (before.response() instanceof SendResult.Delivered && !hasFaultSince(before)) {
             violated(Invariant.DUPLICATE_HAS_CAUSE, before, request);
         }
     }
@@ -191,7 +191,7 @@ final class DeliveryInvariants {
     void checkRetries() {
         for (Request request : requests) {
             List<Request> same = requests.stream().filter(request::hasKeyOf).limit(2).toList();
-            if (request.response() instanceof Delivery.TryLater
+            if (request.response() instanceof SendResult.Retryable
                     && same.indexOf(request) == 0
                     && (same.size() == 1
                             || same.getLast().start().isAfter(request.end().plus(FIRST_RETRY)))) {

@@ -4,10 +4,10 @@ import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.notify.SendResult;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.simulation.DeliveryInvariants.Invariant;
 import tocsin.simulation.DeliveryInvariants.Request;
@@ -66,7 +66,7 @@ final class DeliveryScenario {
         SLOW_RECEIVER
     }
 
-    private record Outage(Instant until, Delivery response) {}
+    private record Outage(Instant until, SendResult response) {}
 
     /// The result of one seed.
     record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
@@ -140,16 +140,16 @@ final class DeliveryScenario {
                 endpoint -> request -> receive(member, endpoint, request.notification()));
     }
 
-    private Delivery receive(String member, Endpoint endpoint, Notification notification) {
+    private SendResult receive(String member, Endpoint endpoint, Notification notification) {
         Outage outage = outages.get(endpoint);
-        Delivery response =
+        SendResult response =
                 outage != null && now().isBefore(outage.until())
                         ? outage.response()
-                        : new Delivery.Delivered(Map.of(), "ok");
+                        : new SendResult.Delivered(Map.of(), "ok");
         boolean accepted =
-                response instanceof Delivery.Delivered
-                        || (response instanceof Delivery.TryLater later
-                                && later.perhapsTaken()
+                response instanceof SendResult.Delivered
+                        || (response instanceof SendResult.Retryable later
+                                && later.inDoubt()
                                 && random.nextBoolean());
         var firing = new LinkedHashSet<Episode>();
         var resolved = new LinkedHashSet<Episode>();
@@ -193,17 +193,23 @@ final class DeliveryScenario {
             case FULL_DISK -> cluster.members.disk(member).full(!enabled.contains(Fault.CRASH));
             case OUTAGE ->
                     outage(
-                            new Delivery.TryLater(
-                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503"));
+                            new SendResult.Retryable(
+                                    Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503"));
             case THROTTLING ->
                     outage(
-                            new Delivery.TryLater(
-                                    Duration.ofSeconds(8), Delivery.Reason.RATE_LIMITED, "429"));
-            case REJECTION -> outage(new Delivery.Refused(Delivery.Reason.CLIENT_ERROR, "400"));
+                            new SendResult.Retryable(
+                                    Duration.ofSeconds(8),
+                                    SendResult.FailureReason.RATE_LIMITED,
+                                    "429"));
+            case REJECTION ->
+                    outage(new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "400"));
             case LOST_RESPONSE ->
                     outage(
-                            new Delivery.TryLater(
-                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "504", true));
+                            new SendResult.Retryable(
+                                    Duration.ZERO,
+                                    SendResult.FailureReason.SERVER_ERROR,
+                                    "504",
+                                    true));
             case SILENCE ->
                     Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
             case RELOAD -> reload();
@@ -223,7 +229,7 @@ final class DeliveryScenario {
         invariants.clusterFault(now().plus(span));
     }
 
-    private void outage(Delivery response) {
+    private void outage(SendResult response) {
         var outage = new Outage(now().plusSeconds(random.nextInt(1, 45)), response);
         routing.endpoints().stream()
                 .filter(_ -> random.nextBoolean())
@@ -334,13 +340,13 @@ final class DeliveryScenario {
                                 cluster.live().values().stream()
                                         .anyMatch(member -> fires(member, alert)))
                         .forEach(cluster::post);
-                Letters outbox =
+                Outbox outbox =
                         pick(List.copyOf(cluster.live().values()))
                                 .pipeline()
                                 .notifications()
-                                .letters();
+                                .outboxEntries();
                 outbox.open().stream()
-                        .filter(entry -> entry.letter().state() == Letter.State.DEAD)
+                        .filter(entry -> entry.outboxEntry().state() == OutboxEntry.State.DEAD)
                         .forEach(entry -> outbox.retry(entry.key()));
             }
             int before = invariants.requests();
@@ -359,7 +365,7 @@ final class DeliveryScenario {
 
     private static boolean isIdle(SimMember member) {
         return member.member().isRunning()
-                && member.pipeline().notifications().letters().open().isEmpty()
+                && member.pipeline().notifications().outboxEntries().open().isEmpty()
                 && member.pipeline().views().groups(_ -> true).isEmpty();
     }
 

@@ -7,8 +7,8 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
@@ -41,7 +41,7 @@ final class RandomRouting {
 
     private final SplittableRandom random;
     private final List<Endpoint> endpoints = new ArrayList<>();
-    private final Map<String, Terms> policies = new TreeMap<>();
+    private final Map<String, DeliveryPolicy> policies = new TreeMap<>();
     private final List<Route> editedTrees = new ArrayList<>();
     private Route tree;
 
@@ -68,8 +68,8 @@ final class RandomRouting {
         return endpoints;
     }
 
-    Terms policy(String receiver) {
-        return policies.getOrDefault(receiver, Terms.DEFAULT);
+    DeliveryPolicy policy(String receiver) {
+        return policies.getOrDefault(receiver, DeliveryPolicy.DEFAULT);
     }
 
     boolean hasDefaultPolicies() {
@@ -130,18 +130,19 @@ final class RandomRouting {
                 Map.of(DAY, List.of(firstMinute), NEVER, List.of()),
                 PipelineConfig.RESOLVE_TIMEOUT,
                 RouteLabels.VERBATIM,
-                new OutboxTerms(Terms.DEFAULT, policies));
+                new DeliveryPolicies(DeliveryPolicy.DEFAULT, policies));
     }
 
-    private Terms randomPolicy() {
-        return new Terms(
-                sometimes(new Terms.Rate(random.nextDouble(0.3, 2), random.nextInt(1, 4))),
-                sometimes(random.nextInt(1, 3)).orElse(Terms.DEFAULT.atOnce()),
-                sometimes(seconds(10, 60)).orElse(Terms.DEFAULT.deadline()),
-                sometimes(new Terms.Digest(random.nextInt(1, 4), seconds(0, 5)))
-                        .orElse(Terms.Digest.NEVER),
-                sometimes(new Terms.Fallback(pick(RECEIVERS), seconds(3, 20))),
-                sometimes(new Terms.Escalation(pick(RECEIVERS), seconds(5, 20))).stream().toList(),
+    private DeliveryPolicy randomPolicy() {
+        return new DeliveryPolicy(
+                sometimes(new DeliveryPolicy.Rate(random.nextDouble(0.3, 2), random.nextInt(1, 4))),
+                sometimes(random.nextInt(1, 3)).orElse(DeliveryPolicy.DEFAULT.atOnce()),
+                sometimes(seconds(10, 60)).orElse(DeliveryPolicy.DEFAULT.deadline()),
+                sometimes(new DeliveryPolicy.Digest(random.nextInt(1, 4), seconds(0, 5)))
+                        .orElse(DeliveryPolicy.Digest.NEVER),
+                sometimes(new DeliveryPolicy.Fallback(pick(RECEIVERS), seconds(3, 20))),
+                sometimes(new DeliveryPolicy.Escalation(pick(RECEIVERS), seconds(5, 20))).stream()
+                        .toList(),
                 sometimes(seconds(5, 30)).orElse(Duration.ZERO));
     }
 

@@ -48,7 +48,7 @@ public final class RuleScenario {
             """;
 
     private final SplittableRandom random;
-    private final Trouble fault;
+    private final Fault fault;
     private final SimCluster cluster;
     private final SimLoop loop;
     private final List<String> names;
@@ -61,7 +61,7 @@ public final class RuleScenario {
     private int edition;
 
     /// The faults to inject.
-    public enum Trouble {
+    public enum Fault {
         /// Members join, groups move and rule files change.
         PLANNED,
         /// As above, but evaluations take seconds, and each change of the files is followed by
@@ -82,7 +82,7 @@ public final class RuleScenario {
     /// One firing of an alert.
     private record Episode(Labels labels, Instant since) {}
 
-    private RuleScenario(long seed, Trouble fault) {
+    private RuleScenario(long seed, Fault fault) {
         this.random = new SplittableRandom(seed);
         this.fault = fault;
         cluster = new SimCluster(random.split(), 3 + random.nextInt(3));
@@ -105,12 +105,12 @@ public final class RuleScenario {
         setup.evaluationTime =
                 pace ->
                         Duration.ofMillis(
-                                pace.nextLong(1, 400) * (fault == Trouble.SLOW ? SLOWDOWN : 1));
+                                pace.nextLong(1, 400) * (fault == Fault.SLOW ? SLOWDOWN : 1));
         undisturbed = undisturbed();
     }
 
     /// Runs 15 minutes of faults, heals them, and compares the results.
-    public static Verdict run(long seed, Trouble fault) {
+    public static Verdict run(long seed, Fault fault) {
         var scenario = new RuleScenario(seed, fault);
         try (var _ = scenario.cluster) {
             return scenario.run(seed);
@@ -203,7 +203,7 @@ public final class RuleScenario {
                     start(anyone());
                 } else if (round % 8 == 4) {
                     reload();
-                    if (fault == Trouble.SLOW) {
+                    if (fault == Fault.SLOW) {
                         loop.advance(RELOAD_SPREAD);
                         reload();
                     }
@@ -233,7 +233,7 @@ public final class RuleScenario {
     }
 
     private boolean isPlanned() {
-        return fault == Trouble.PLANNED || fault == Trouble.SLOW;
+        return fault == Fault.PLANNED || fault == Fault.SLOW;
     }
 
     private String anyone() {

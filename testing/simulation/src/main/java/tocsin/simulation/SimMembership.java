@@ -41,7 +41,7 @@ final class SimMembership implements Network, Observer {
                         SwimTiming.defaults(),
                         loop,
                         this,
-                        new Swim.Ears(this, random));
+                        new Swim.IntegrationStatuses(this, random));
     }
 
     void start(List<String> seeds) {

@@ -1,8 +1,8 @@
 package tocsin.simulation;
 
 import tocsin.alert.Alert;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
+import tocsin.notify.SendResult;
 import tocsin.testkit.SimLoop;
 
 import java.time.Duration;
@@ -38,9 +38,10 @@ final class SimReceiver {
         awayUntil = time.now().plus(span);
     }
 
-    Delivery receive(String from, Notification notification) {
+    SendResult receive(String from, Notification notification) {
         if (time.now().isBefore(awayUntil)) {
-            return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+            return new SendResult.Retryable(
+                    Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
         }
         var alerts = new TreeSet<String>();
         notification
@@ -53,7 +54,7 @@ final class SimReceiver {
                         notification.groupKey(),
                         List.copyOf(alerts),
                         notification.idempotencyKey()));
-        return new Delivery.Delivered(java.util.Map.of(), "ok");
+        return new SendResult.Delivered(java.util.Map.of(), "ok");
     }
 
     private static String state(Alert alert, boolean ended) {

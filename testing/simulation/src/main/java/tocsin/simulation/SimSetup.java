@@ -6,10 +6,10 @@ import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.oncall.Calendars;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.pipeline.PipelineSettings;
@@ -132,7 +132,7 @@ final class SimSetup {
             random -> Duration.ofMillis(random.nextLong(10));
 
     /// By member, the result of its requests instead of a delivery through [#deliverTo].
-    final Map<String, Delivery> troubles = new HashMap<>();
+    final Map<String, SendResult> troubles = new HashMap<>();
 
     /// By member, how long its requests take instead of the receiver's latency.
     final Map<String, Duration> requestTimes = new HashMap<>();
@@ -147,7 +147,7 @@ final class SimSetup {
                                     return troubles.get(member);
                                 }
                                 listener.accept(member, sent.notification());
-                                return new Delivery.Delivered(Map.of(), "ok");
+                                return new SendResult.Delivered(Map.of(), "ok");
                             };
                     PipelineConfig pipeline = routing.pipeline();
                     return pipeline.withReceivers(

@@ -74,7 +74,7 @@ public final class SwimMesh {
                             silenceTimeout,
                             clock,
                             this,
-                            new Swim.Ears(this, new Random(random.nextLong())));
+                            new Swim.IntegrationStatuses(this, new Random(random.nextLong())));
             swim.seeds(seeds);
         }
 

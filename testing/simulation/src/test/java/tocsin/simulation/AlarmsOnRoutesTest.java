@@ -13,9 +13,9 @@ import tocsin.alert.Alert;
 import tocsin.alert.Severity;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.problem.detect.RouteFacts;
 import tocsin.routing.Route;
@@ -40,9 +40,10 @@ final class AlarmsOnRoutesTest {
     private static final String SHAPES = "tocsin.simulation.RouteShapes#all";
     private static final String ALARMS_ON = "problems: {last_resort: " + LAST_RESORT + "}";
     private static final Labels WATCHDOG = Labels.of("alertname", "Watchdog", "severity", "none");
-    private static final Delivery REFUSED = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+    private static final SendResult REFUSED =
+            new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "401");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
 
     /// A configuration, and an alert of each of several severities for each of its routes.
     private record Routes(PipelineConfig config, List<Labels> alerts) {
@@ -231,7 +232,8 @@ final class AlarmsOnRoutesTest {
                     }
                 }
             }
-            boolean wasTried = !site.first().pipeline().notifications().letters().open().isEmpty();
+            boolean wasTried =
+                    !site.first().pipeline().notifications().outboxEntries().open().isEmpty();
             String row =
                     "%s | %s | %s | %s"
                             .formatted(

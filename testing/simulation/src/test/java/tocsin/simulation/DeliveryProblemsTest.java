@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 
 import java.time.Duration;
 import java.util.List;
@@ -26,10 +26,11 @@ import java.util.stream.Stream;
 @Tag("long")
 final class DeliveryProblemsTest {
 
-    private static final Delivery REFUSED =
-            new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401 for +1 (555) 010-2345");
-    private static final Delivery DOWN =
-            new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+    private static final SendResult REFUSED =
+            new SendResult.Refused(
+                    SendResult.FailureReason.AUTH_ERROR, "401 for +1 (555) 010-2345");
+    private static final SendResult DOWN =
+            new SendResult.Retryable(Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
     private static final Labels CRITICAL = Labels.of("alertname", "Down", "severity", "critical");
     private static final Labels WARNING = Labels.of("alertname", "Slow", "severity", "warning");
     private static final String LAST_RESORT = "problems: {last_resort: boss}";
@@ -177,8 +178,11 @@ final class DeliveryProblemsTest {
                 .forEach(name ->
                         site.broken.put(
                                 name,
-                                new Delivery.TryLater(
-                                        Duration.ZERO, Delivery.Reason.OTHER, "timeout", hangs)));
+                                new SendResult.Retryable(
+                                        Duration.ZERO,
+                                        SendResult.FailureReason.OTHER,
+                                        "timeout",
+                                        hangs)));
         assertThat(site.pass(10)).isEmpty();
         assertThat(site.problems()).containsExactly("receiver_failing pending");
         assertThat(site.pass(3)).containsExactly("boss +" + FAILING);
@@ -191,7 +195,8 @@ final class DeliveryProblemsTest {
         site.broken.put("pager", DOWN);
         site.broken.put(
                 "shop",
-                new Delivery.TryLater(Duration.ofMinutes(1), Delivery.Reason.RATE_LIMITED, "429"));
+                new SendResult.Retryable(
+                        Duration.ofMinutes(1), SendResult.FailureReason.RATE_LIMITED, "429"));
         assertThat(site.pass(8)).isEmpty();
         site.broken.remove("pager");
         assertThat(site.pass(20)).isEmpty();
@@ -201,7 +206,8 @@ final class DeliveryProblemsTest {
     @Test
     void aQuotaThatIsUsedUpIsNoMereRateLimit() {
         start(1, ROUTES, "{}", CRITICAL);
-        site.broken.put("pager", new Delivery.Refused(Delivery.Reason.RATE_LIMITED, "429"));
+        site.broken.put(
+                "pager", new SendResult.Refused(SendResult.FailureReason.RATE_LIMITED, "429"));
         assertThat(site.pass(3)).containsExactly("chat +" + FAILING);
     }
 
@@ -220,7 +226,7 @@ final class DeliveryProblemsTest {
         start(1, ROUTES, "{}", CRITICAL);
         site.greylisting.add("pager");
         assertThat(site.pass(13)).isEmpty();
-        assertThat(site.first().pipeline().notifications().letters().open()).hasSize(1);
+        assertThat(site.first().pipeline().notifications().outboxEntries().open()).hasSize(1);
         assertThat(site.pass(15)).isEmpty();
     }
 

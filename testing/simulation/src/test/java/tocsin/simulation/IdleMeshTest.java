@@ -114,7 +114,7 @@ final class IdleMeshTest {
                             SwimTiming.defaults(),
                             new Counting(),
                             wire,
-                            new Swim.Ears(wire, new Random(1)));
+                            new Swim.IntegrationStatuses(wire, new Random(1)));
             swims.put(name, swim);
             swim.seeds(Set.copyOf(MEMBERS));
             swim.start();

@@ -3,11 +3,11 @@ package tocsin.simulation;
 import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.duration.Instants;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.replica.Replication;
 import tocsin.rules.Oracle.Incident;
@@ -77,7 +77,7 @@ final class Judge {
                 Notifier notifier =
                         request -> {
                             received.add(of(cluster.time.now(), member, request.notification()));
-                            return new Delivery.Delivered(Map.of(), "ok");
+                            return new SendResult.Delivered(Map.of(), "ok");
                         };
                 List<Integration> integrations =
                         List.of(new Integration("webhook", 0, true, notifier));

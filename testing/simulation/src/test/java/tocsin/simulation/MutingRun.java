@@ -5,10 +5,10 @@ import tocsin.history.Event;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.nflog.LogKey;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.simulation.MutingStory.Span;
 
@@ -59,7 +59,7 @@ final class MutingRun implements AutoCloseable {
                         var notification = request.notification();
                         LogKey key = each.key(notification.groupKey(), receiver.name());
                         sent.computeIfAbsent(key, _ -> new ArrayList<>()).add(notification);
-                        return new Delivery.Delivered(Map.of(), "ok");
+                        return new SendResult.Delivered(Map.of(), "ok");
                     }));
         }
         return new Receiver(receiver.name(), integrations);

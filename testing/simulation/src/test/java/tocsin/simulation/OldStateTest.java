@@ -11,10 +11,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.oncall.Heartbeats;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.rules.SampleSink.Sample;
@@ -232,13 +232,14 @@ final class OldStateTest {
         cluster.time.advance(Duration.ofSeconds(10));
     }
 
-    private Delivery receive(Notification notification) {
+    private SendResult receive(Notification notification) {
         String name = notification.alerts().getFirst().name();
         if (failing && name.equals("Undelivered")) {
-            return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "503");
+            return new SendResult.Retryable(
+                    Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503");
         }
         sent.add(notification.receiver() + (notification.isFiring() ? " +" : " -") + name);
-        return new Delivery.Delivered(Map.of(), "ok");
+        return new SendResult.Delivered(Map.of(), "ok");
     }
 
     private void fire(String... names) {

@@ -2,9 +2,9 @@ package tocsin.simulation;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.problem.Absence;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.member.Member;
@@ -49,7 +49,7 @@ final class ProblemSite implements AutoCloseable {
     final SimCluster cluster;
 
     /// The responses of the receivers that fail.
-    final Map<String, Delivery> broken = new HashMap<>();
+    final Map<String, SendResult> broken = new HashMap<>();
 
     final Set<String> greylisting = new HashSet<>();
 
@@ -100,16 +100,16 @@ final class ProblemSite implements AutoCloseable {
                 .formatted(name, expression);
     }
 
-    private Delivery receive(Notification sent) {
+    private SendResult receive(Notification sent) {
         if (greylisting.contains(sent.receiver())) {
             // One recipient gets the first mail, and the other defers every retry.
-            Delivery earlier =
+            SendResult earlier =
                     broken.put(
                             sent.receiver(),
-                            new Delivery.TryLater(
-                                    Duration.ZERO, Delivery.Reason.SERVER_ERROR, "452"));
+                            new SendResult.Retryable(
+                                    Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "452"));
             return earlier == null
-                    ? new Delivery.Delivered(Map.of(), "ok")
+                    ? new SendResult.Delivered(Map.of(), "ok")
                             .withDeferred(List.of("away@example.org"))
                     : earlier;
         }
@@ -126,7 +126,7 @@ final class ProblemSite implements AutoCloseable {
                                 + alert.name());
             }
         }
-        return new Delivery.Delivered(Map.of(), "ok");
+        return new SendResult.Delivered(Map.of(), "ok");
     }
 
     SimMember first() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import tocsin.simulation.RuleScenario.Trouble;
+import tocsin.simulation.RuleScenario.Fault;
 import tocsin.simulation.RuleScenario.Verdict;
 
 import java.time.Duration;
@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 final class RuleScenarioTest {
     private static final long SEEDS = Long.getLong("tocsin.rules.seeds", 5);
 
-    private static List<Verdict> run(Trouble fault) {
+    private static List<Verdict> run(Fault fault) {
         List<Verdict> verdicts =
                 LongStream.range(0, SEEDS).mapToObj(seed -> RuleScenario.run(seed, fault)).toList();
         assertThat(verdicts).allMatch(verdict -> verdict.samples() > 1_000);
@@ -28,7 +28,7 @@ final class RuleScenarioTest {
 
     @Test
     void oneSeedWithCrashesMissesNoEvaluation() {
-        Verdict verdict = RuleScenario.run(0, Trouble.CRASHES);
+        Verdict verdict = RuleScenario.run(0, Fault.CRASHES);
         assertThat(verdict.samples()).isGreaterThan(1_000);
         assertThat(verdict.problem()).isNull();
     }
@@ -36,19 +36,19 @@ final class RuleScenarioTest {
     @Test
     void plannedMovesMissNoEvaluation() {
         // A group waits up to five seconds for its inputs, and is evaluated then.
-        assertThat(run(Trouble.PLANNED))
+        assertThat(run(Fault.PLANNED))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(6)) < 0);
     }
 
     @Test
     void slowEvaluationsThatOverlapReloadsMissNothing() {
-        assertThat(run(Trouble.SLOW))
+        assertThat(run(Fault.SLOW))
                 .anyMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(6)) > 0);
     }
 
     @Test
     void theGroupsOfADeadMemberFailOverWithinSeconds() {
-        assertThat(run(Trouble.CRASHES))
+        assertThat(run(Fault.CRASHES))
                 .allMatch(verdict -> verdict.latest().compareTo(Duration.ofSeconds(15)) < 0);
     }
 
@@ -57,27 +57,27 @@ final class RuleScenarioTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 1, 3, 8, 9, 12, 18, 21, 23, 45, 84, 277, 368})
     void regressionSeedsPass(long seed) {
-        assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
+        assertThat(RuleScenario.run(seed, Fault.ANYTHING).problem()).isNull();
     }
 
     /// In both seeds a new owner receives a group's progress without its alert state.
     @ParameterizedTest
     @ValueSource(longs = {205, 316})
     void nothingIsMissingWhateverBreaks(long seed) {
-        assertThat(RuleScenario.run(seed, Trouble.ANYTHING).problem()).isNull();
+        assertThat(RuleScenario.run(seed, Fault.ANYTHING).problem()).isNull();
     }
 
     @Test
     @Tag("soak")
     void nothingIsMissingInARangeOfSeeds() {
-        run(Trouble.ANYTHING);
+        run(Fault.ANYTHING);
     }
 
     @Test
     @Tag("soak")
     void aFreshSeedPasses() {
         long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
-        assertThat(RuleScenario.run(seed, Trouble.PLANNED).problem())
+        assertThat(RuleScenario.run(seed, Fault.PLANNED).problem())
                 .as("replay with -Dtocsin.seed=%d", seed)
                 .isNull();
     }

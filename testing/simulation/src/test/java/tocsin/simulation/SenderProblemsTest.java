@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.promql.value.StaleMarker;
 
 import java.time.Duration;
@@ -352,7 +352,8 @@ final class SenderProblemsTest {
     @Test
     void aSilentSourceAvoidsTheBrokenPagerAndCanBeTurnedOff() {
         twoSites(1, "external_labels: {region: west}");
-        site.broken.put("pager", new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401"));
+        site.broken.put(
+                "pager", new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "401"));
         site.series.clear();
         assertThat(site.pass(20)).containsExactly("chat +TocsinSourceSilent");
         site.reload(

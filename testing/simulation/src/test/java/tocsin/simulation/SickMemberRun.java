@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.problem.ProblemKind;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.SampleSink.Sample;
@@ -66,13 +66,18 @@ final class SickMemberRun {
 
     private static final String ARCHIVE =
             "- {name: archive, interval: 15s, rules: [{alert: Old, expr: 'old > 0'}]}\n";
-    private static final Delivery REFUSED = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401");
-    private static final Delivery PAUSED =
-            new Delivery.TryLater(Duration.ofMinutes(10), Delivery.Reason.SERVER_ERROR, "503");
+    private static final SendResult REFUSED =
+            new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "401");
+    private static final SendResult PAUSED =
+            new SendResult.Retryable(
+                    Duration.ofMinutes(10), SendResult.FailureReason.SERVER_ERROR, "503");
 
-    private static final Delivery TIMEOUT =
-            new Delivery.TryLater(
-                    Duration.ZERO, Delivery.Reason.CONTEXT_DEADLINE_EXCEEDED, "timed out", true);
+    private static final SendResult TIMEOUT =
+            new SendResult.Retryable(
+                    Duration.ZERO,
+                    SendResult.FailureReason.CONTEXT_DEADLINE_EXCEEDED,
+                    "timed out",
+                    true);
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(1);
     private static final String VARIABLE = "${TOCSIN_SIMULATED_STAGE}";
 

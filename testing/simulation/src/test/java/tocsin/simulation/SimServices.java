@@ -13,7 +13,7 @@ import tocsin.labels.Matcher;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.promql.PromqlExpressions;
@@ -97,7 +97,8 @@ final class SimServices implements AutoCloseable {
                         new SeriesSource.Selector() {
                             @Override
                             public SeriesSource.Selection select(
-                                    long from, long to, Patience patience) throws SourceException {
+                                    long from, long to, CancellationCheck cancellationCheck)
+                                    throws SourceException {
                                 throw new SourceException("no route to host", new IOException());
                             }
 
@@ -169,14 +170,15 @@ final class SimServices implements AutoCloseable {
         SeriesSource.Selector selector = storage.prepare(matchers);
         return new SeriesSource.Selector() {
             @Override
-            public SeriesSource.Selection select(long from, long to, Patience patience)
+            public SeriesSource.Selection select(
+                    long from, long to, CancellationCheck cancellationCheck)
                     throws SourceException {
                 try {
                     travel(process, Way.QUERIES, QUERY_TIMEOUT);
                 } catch (IOException e) {
                     throw new SourceException(e.getMessage(), e);
                 }
-                return selector.select(from, to, patience);
+                return selector.select(from, to, cancellationCheck);
             }
 
             @Override

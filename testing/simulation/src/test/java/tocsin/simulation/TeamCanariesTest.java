@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.server.configs.ConfigException;
 import tocsin.server.configs.ConfigService;
@@ -110,7 +110,7 @@ final class TeamCanariesTest {
                                     paged.putIfAbsent(
                                             alert.name() + alert.labels().get("round"),
                                             page.now()));
-                    return new Delivery.Delivered(Map.of(), "ok");
+                    return new SendResult.Delivered(Map.of(), "ok");
                 };
         var integrations = List.of(new Integration("webhook", 0, true, notifier));
         cluster.setup.notifiers =

@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -61,13 +61,13 @@ final class TenantGroupsTest {
         cluster.close();
     }
 
-    private Delivery page(Notification page) {
+    private SendResult page(Notification page) {
         pages.add(
                 page.alerts().stream()
                         .map(alert -> (alert.isResolved(page.now()) ? " -" : " +") + alert.name())
                         .sorted()
                         .collect(Collectors.joining("", page.groupKey(), "")));
-        return new Delivery.Delivered(Map.of(), "ok");
+        return new SendResult.Delivered(Map.of(), "ok");
     }
 
     /// @param name the tenant, a slash and more; or a name without a tenant

@@ -42,11 +42,11 @@ public final class JsonAnswer {
     }
 
     /// An error response with a status and a reason.
-    public static WebApplicationException refused(int status, String why) {
+    public static WebApplicationException refused(int status, String reason) {
         return new WebApplicationException(
                 Response.status(status)
                         .type(MediaType.APPLICATION_JSON_TYPE)
-                        .entity(ApiJson.MAPPER.valueToTree(new ErrorResponse(why)) + "\n")
+                        .entity(ApiJson.MAPPER.valueToTree(new ErrorResponse(reason)) + "\n")
                         .build());
     }
 }

@@ -41,7 +41,7 @@ public record TeamsPart(
             InstantSource clock) {
         var quotas = new TeamQuotas(config::scopes, clock);
         store.limit(quotas);
-        pipeline.loop().surely(() -> pipeline.pipeline().limit(quotas));
+        pipeline.loop().executeUnbounded(() -> pipeline.pipeline().limit(quotas));
         rules.limit(quotas);
         return new TeamsPart(config, store, pipeline, rules, quotas);
     }

@@ -7,7 +7,7 @@ import tocsin.mesh.Mesh;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
-import tocsin.outbox.Letter;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxSchema;
 import tocsin.replica.MapSchema;
 import tocsin.silence.RecurringEntry;
@@ -95,7 +95,7 @@ public final class AlertmanagerExport {
     private static void warnOfWhatStaysBehind(StoredMaps maps) throws IOException {
         maps.warnOf(
                 new OutboxSchema(),
-                Letter::isOpen,
+                OutboxEntry::isOpen,
                 "Undelivered notifications: %d. Alertmanager will send only those whose alerts it"
                         + " receives again");
         maps.warnOf(

@@ -214,7 +214,8 @@ final class GroupTimeline {
             warnings.add(
                     "Rules were not evaluated for %s, such as %s, because max_sources was reached"
                             .formatted(
-                                    Verdict.count(overLimit.size(), "source"), overLimit.first()));
+                                    ReplaySummary.count(overLimit.size(), "source"),
+                                    overLimit.first()));
         }
         return warnings;
     }

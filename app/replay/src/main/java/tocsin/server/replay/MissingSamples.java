@@ -10,7 +10,7 @@ import tocsin.memory.MemoryPool;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.parse.Parser;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -259,8 +259,8 @@ final class MissingSamples {
         return false;
     }
 
-    private static Patience charging(MemoryLease lease) {
-        return new Patience() {
+    private static CancellationCheck charging(MemoryLease lease) {
+        return new CancellationCheck() {
             @Override
             public void spend(long work) {}
 

@@ -44,7 +44,7 @@ public final class ReplayHtml {
             boolean compares,
             List<Table> totals,
             boolean hasPeople,
-            List<Verdict.Line> people,
+            List<ReplaySummary.Line> people,
             List<Summary> runs,
             List<String> axis,
             List<Timeline> timelines,
@@ -75,7 +75,7 @@ public final class ReplayHtml {
     }
 
     private Model model() {
-        Verdict verdict = Verdict.of(report);
+        ReplaySummary verdict = ReplaySummary.of(report);
         var runs = new ArrayList<Summary>();
         report.before().ifPresent(run -> runs.add(summary("before", run)));
         runs.add(summary(compares ? "after" : "replay", report.after()));
@@ -112,7 +112,7 @@ public final class ReplayHtml {
                                 pages -> pages.firing() + " + " + pages.resolved())));
     }
 
-    private static Table totals(String heading, List<Verdict.Line> lines) {
+    private static Table totals(String heading, List<ReplaySummary.Line> lines) {
         return new Table(
                 heading,
                 lines.stream()

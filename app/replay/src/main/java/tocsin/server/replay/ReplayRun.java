@@ -261,8 +261,8 @@ public final class ReplayRun {
             loop.advanceTo(Collections.min(List.of(loop.now().plus(MAX_STEP), rulesStart)));
             progress.at(0);
         }
-        var parts =
-                new RuleReplay.Parts(
+        var dependencies =
+                new RuleReplay.Dependencies(
                         new MemorySeries(),
                         timeline.all(),
                         change.settings(),
@@ -272,7 +272,7 @@ public final class ReplayRun {
         var rules =
                 new RuleReplay(
                         loop,
-                        parts,
+                        dependencies,
                         timeline.attributed(input.samples()),
                         timeline.at(rulesStart),
                         input.to(),
@@ -459,7 +459,7 @@ public final class ReplayRun {
     }
 
     private String scope(int rules, int alerts, int silences) {
-        String evaluated = "Replayed " + Verdict.count(rules, "rule");
+        String evaluated = "Replayed " + ReplaySummary.count(rules, "rule");
         if (change.routing().isEmpty()) {
             return evaluated + " without routing, so notifications are not counted";
         }
@@ -468,8 +468,8 @@ public final class ReplayRun {
                         + "; there is no alert history, so posted alerts and silences are left out"
                 : evaluated
                         + ", "
-                        + Verdict.count(alerts, "recorded alert")
+                        + ReplaySummary.count(alerts, "recorded alert")
                         + " and "
-                        + Verdict.count(silences, "silence");
+                        + ReplaySummary.count(silences, "silence");
     }
 }

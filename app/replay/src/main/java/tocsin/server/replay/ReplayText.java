@@ -30,7 +30,7 @@ public final class ReplayText {
 
     private void write() {
         out.append("Replay from ").append(report.from()).append(" to ").append(report.to());
-        Verdict verdict = Verdict.of(report);
+        ReplaySummary verdict = ReplaySummary.of(report);
         out.append("\n").append(verdict.sentence()).append(".\n");
         verdict.warnings().forEach(warning -> out.append("Warning: ").append(warning).append('\n'));
         out.append(verdict.scope()).append(".\n");
@@ -62,8 +62,8 @@ public final class ReplayText {
     }
 
     /// What changed, by receiver or alert.
-    private void totals(String what, List<Verdict.Line> lines) {
-        for (Verdict.Line line : lines) {
+    private void totals(String what, List<ReplaySummary.Line> lines) {
+        for (ReplaySummary.Line line : lines) {
             if (report.before().isPresent() && line.before() != line.after()) {
                 out.append(
                         String.format(
@@ -78,12 +78,12 @@ public final class ReplayText {
         }
     }
 
-    private void person(Verdict.Line line) {
+    private void person(ReplaySummary.Line line) {
         out.append(
                 "  person %s: %s, %d at night"
                         .formatted(
                                 line.name(),
-                                Verdict.count(line.after(), "notification"),
+                                ReplaySummary.count(line.after(), "notification"),
                                 line.nightAfter()));
         if (report.before().isPresent()) {
             out.append(" (before: %d, %d at night)".formatted(line.before(), line.nightBefore()));

@@ -59,7 +59,7 @@ final class RuleFailures {
                         "Rule %s failed in %s, first at %s: %s"
                                 .formatted(
                                         rule,
-                                        Verdict.count(failure.count(), "evaluation"),
+                                        ReplaySummary.count(failure.count(), "evaluation"),
                                         DeliveryStatus.time(failure.first()),
                                         failure.error())));
         return warnings;

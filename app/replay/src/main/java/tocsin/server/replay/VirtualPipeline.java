@@ -9,12 +9,12 @@ import tocsin.history.MemoryHistory;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Matcher;
 import tocsin.loop.VirtualLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
 import tocsin.oncall.ShiftOverride;
@@ -70,7 +70,7 @@ public final class VirtualPipeline {
         this.loop = loop;
         this.pipeline =
                 new AlertPipeline(
-                        new AlertPipeline.Parts(
+                        new AlertPipeline.Dependencies(
                                 loop,
                                 Runnable::run,
                                 new LoneReplication(),
@@ -111,7 +111,7 @@ public final class VirtualPipeline {
             Integration integration, BiConsumer<String, SendRequest> pages) {
         return integration.sendingTo(request -> {
             pages.accept(integration.name(), request);
-            return new Delivery.Delivered(Map.of(), "");
+            return new SendResult.Delivered(Map.of(), "");
         });
     }
 

@@ -17,11 +17,11 @@ import tocsin.history.HistorySettings;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.loop.VirtualLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.PipelineConfig;
@@ -115,7 +115,7 @@ class RecordedRunTest {
                         replay(discarding, List.of(), START),
                         Optional.of(replay(config, List.of(), START)));
 
-        assertThat(Verdict.of(report).sentence())
+        assertThat(ReplaySummary.of(report).sentence())
                 .startsWith(
                         "This change would have sent 0 notifications instead of "
                                 + sent.stream().filter(Notice::firing).count());
@@ -167,7 +167,7 @@ class RecordedRunTest {
         try (var history = new DiskHistory(folder, HistorySettings.standalone(1 << 30), registry)) {
             var pipeline =
                     new AlertPipeline(
-                            new AlertPipeline.Parts(
+                            new AlertPipeline.Dependencies(
                                     loop,
                                     Runnable::run,
                                     new LoneReplication(),
@@ -182,7 +182,7 @@ class RecordedRunTest {
             var rules =
                     new RuleReplay(
                             loop,
-                            new RuleReplay.Parts(
+                            new RuleReplay.Dependencies(
                                     samples,
                                     RULES,
                                     SETTINGS,
@@ -234,7 +234,7 @@ class RecordedRunTest {
                 parsed.routeLabels());
     }
 
-    private Delivery deliver(Notification notification) {
+    private SendResult deliver(Notification notification) {
         sent.add(
                 new Notice(
                         loop.now(),
@@ -244,7 +244,7 @@ class RecordedRunTest {
                         notification.isFiring(),
                         notification.reason(),
                         notification.alerts().size()));
-        return new Delivery.Delivered(Map.of(), "ok");
+        return new SendResult.Delivered(Map.of(), "ok");
     }
 
     /// Silences, unsilences, acknowledges, resolves, fires or refreshes. Alerts that are left alone

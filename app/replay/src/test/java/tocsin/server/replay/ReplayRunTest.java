@@ -202,7 +202,7 @@ class ReplayRunTest {
                     expr: load > 0   | expr: load > 0, for: 10m        | No change
                     expr: load > 5   | expr: load > 6                  | No change
                     """)
-    void aChangeThatNotifiesNobodyIsStillAChange(String before, String after, String verdict)
+    void aChangeThatNotifiesNobodyIsStillAChange(String before, String after, String summary)
             throws Exception {
         String rule = "groups: [{name: g, rules: [{alert: A, %s}]}]";
         var report =
@@ -213,7 +213,7 @@ class ReplayRunTest {
                         alone(rule.formatted(after)),
                         Optional.of(alone(rule.formatted(before))));
 
-        assertThat(Verdict.of(report).sentence()).startsWith(verdict);
+        assertThat(ReplaySummary.of(report).sentence()).startsWith(summary);
     }
 
     @Test

@@ -34,8 +34,8 @@ import tocsin.server.member.rules.IngestionDelays;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.reload.ClusterFiles;
-import tocsin.server.rulecheck.Finding;
 import tocsin.server.rulecheck.LogicCheck;
+import tocsin.server.rulecheck.RuleMistake;
 import tocsin.server.sources.SourceReport;
 import tocsin.server.storages.ConsoleQueries;
 import tocsin.server.teams.Rejection;
@@ -153,7 +153,7 @@ public record LoadedRuleSource(
                 List.of(
                         group.interval()
                                 .multipliedBy(
-                                        config.settings().evaluation().operation().mostCaughtUp()),
+                                        config.settings().evaluation().operation().maxCatchUp()),
                         RuleTiming.DEFAULT.rewinding().reach()));
     }
 
@@ -184,7 +184,7 @@ public record LoadedRuleSource(
                                         && rule.expression().contains(each.name()))
                         .toList();
         return new LogicCheck(read, _ -> Set.of())
-                .check(rule).stream().map(Finding::cause).toList();
+                .check(rule).stream().map(RuleMistake::cause).toList();
     }
 
     @Override

@@ -10,7 +10,7 @@ import tocsin.metering.RequestMemory;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.ShiftOverride;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
@@ -86,7 +86,7 @@ public record MemberReplayFactory(
                 routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
         OnCallConfig onCall =
                 rosters.withCalendars(submitted.map(SubmittedRouting::onCall).orElse(now.onCall()));
-        OutboxTerms terms = onCall.addTeamPolicies(config.serverRouting().pipeline().outbox());
+        DeliveryPolicies terms = onCall.addTeamPolicies(config.serverRouting().pipeline().outbox());
         PipelineConfig routes = submitted.map(read -> read.pipeline().with(terms)).orElse(runs);
         var recording =
                 new Recording(

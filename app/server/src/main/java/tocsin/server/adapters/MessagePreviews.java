@@ -11,7 +11,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.server.api.tocsin.OutboxService.Previewed;
 
 import java.time.Instant;
@@ -54,7 +54,7 @@ final class MessagePreviews {
                                 notifier.previewRenderer(notification, problems::add));
                 previews.add(
                         new Previewed(
-                                new Place(receiver.name(), each.name(), each.index()),
+                                new IntegrationId(receiver.name(), each.name(), each.index()),
                                 layout.isPresent() || !(provider instanceof MessageProvider),
                                 layout.flatMap(Layout::describeReplaced),
                                 message,

@@ -3,7 +3,7 @@ package tocsin.server.adapters;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.receipt.Replies;
@@ -80,7 +80,7 @@ public final class PipelineAckService implements AckService {
     }
 
     /// Acknowledges the alerts of the call or message that a reply names.
-    public Replies.Result reply(Set<Place> places, String replyKey, String comment)
+    public Replies.Result reply(Set<IntegrationId> places, String replyKey, String comment)
             throws InterruptedException {
         return order(_ -> part.replies().acknowledge(places, replyKey, comment));
     }

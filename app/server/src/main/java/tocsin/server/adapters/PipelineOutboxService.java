@@ -5,26 +5,26 @@ import tocsin.dispatch.Dispatcher;
 import tocsin.history.Event;
 import tocsin.history.EventQuery;
 import tocsin.history.StoredEvent;
+import tocsin.integration.BoundTemplates;
 import tocsin.integration.TemplateWording;
 import tocsin.integration.WordingException;
-import tocsin.integration.Words;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.nflog.LogKey;
-import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.Place;
+import tocsin.notify.SendResult;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
@@ -86,17 +86,18 @@ public final class PipelineOutboxService implements OutboxService {
     }
 
     @Override
-    public List<Letters.Entry> letters() throws InterruptedException {
-        return ask(pipeline -> pipeline.notifications().letters().open());
+    public List<Outbox.Entry> outboxEntries() throws InterruptedException {
+        return ask(pipeline -> pipeline.notifications().outboxEntries().open());
     }
 
     @Override
-    public int decide(List<LogKey> letters, Letter.State as) throws InterruptedException {
+    public int decide(List<LogKey> outboxEntries, OutboxEntry.State as)
+            throws InterruptedException {
         return ask(pipeline -> {
-            Letters all = pipeline.notifications().letters();
+            Outbox all = pipeline.notifications().outboxEntries();
             int done = 0;
-            for (LogKey key : letters) {
-                boolean there = as == Letter.State.DROPPED ? all.drop(key) : all.retry(key);
+            for (LogKey key : outboxEntries) {
+                boolean there = as == OutboxEntry.State.DROPPED ? all.drop(key) : all.retry(key);
                 done += there ? 1 : 0;
             }
             return done;
@@ -109,19 +110,19 @@ public final class PipelineOutboxService implements OutboxService {
     }
 
     @Override
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return part.reach();
     }
 
     @Override
     public List<Destination> destinations() throws InterruptedException {
-        Map<Place, Long> failedAttempts =
-                letters().stream()
+        Map<IntegrationId, Long> failedAttempts =
+                outboxEntries().stream()
                         .collect(
                                 Collectors.groupingBy(
-                                        entry -> Place.of(entry.key()),
+                                        entry -> IntegrationId.of(entry.key()),
                                         Collectors.summingLong(
-                                                entry -> entry.letter().attempts())));
+                                                entry -> entry.outboxEntry().attempts())));
         return ask(pipeline -> pipeline.notifications().destinations()).stream()
                 .map(local ->
                         history.withClusterHealth(
@@ -141,8 +142,10 @@ public final class PipelineOutboxService implements OutboxService {
             tested.add(part.shadow().isPresent() ? refused(name, each) : test(name, each));
         }
         for (Tested each : tested) {
-            if (each.delivery() instanceof Delivery.Delivered) {
-                part.loop().surely(() -> part.pipeline().notifications().tested(each.place()));
+            if (each.delivery() instanceof SendResult.Delivered) {
+                part.loop()
+                        .executeUnbounded(
+                                () -> part.pipeline().notifications().tested(each.place()));
             }
         }
         return Optional.of(tested);
@@ -150,8 +153,9 @@ public final class PipelineOutboxService implements OutboxService {
 
     private static Tested refused(String receiver, Integration integration) {
         return new Tested(
-                new Place(receiver, integration.name(), integration.index()),
-                new Delivery.Refused(Delivery.Reason.OTHER, "nothing is sent in shadow mode"),
+                new IntegrationId(receiver, integration.name(), integration.index()),
+                new SendResult.Refused(
+                        SendResult.FailureReason.OTHER, "nothing is sent in shadow mode"),
                 Duration.ZERO);
     }
 
@@ -161,29 +165,31 @@ public final class PipelineOutboxService implements OutboxService {
         Instant now = Instant.now();
         long start = System.nanoTime();
         Notifier notifier = integration.notifier();
-        Delivery delivery = notifier.send(SendRequest.first(TestMessage.firing(receiver, now)));
+        SendResult delivery = notifier.send(SendRequest.first(TestMessage.firing(receiver, now)));
         Optional<FollowUp> followUp =
                 integration.followUp().filter(found -> !(found instanceof FollowUp.Alarm));
-        if (followUp.isPresent() && delivery instanceof Delivery.Delivered accepted) {
+        if (followUp.isPresent() && delivery instanceof SendResult.Delivered accepted) {
             delivery = outcome(followUp.get(), accepted);
         }
         var took = Duration.ofNanos(System.nanoTime() - start);
-        if (delivery instanceof Delivery.Delivered sent && integration.closesIncidents()) {
+        if (delivery instanceof SendResult.Delivered sent && integration.closesIncidents()) {
             Notification resolved = TestMessage.resolved(receiver, now, sent.receiverData());
-            Delivery end = notifier.send(SendRequest.first(resolved));
-            delivery = end instanceof Delivery.Delivered ? delivery : end;
+            SendResult end = notifier.send(SendRequest.first(resolved));
+            delivery = end instanceof SendResult.Delivered ? delivery : end;
         }
-        if (delivery instanceof Delivery.Delivered sent && !sent.templateError().isEmpty()) {
+        if (delivery instanceof SendResult.Delivered sent && !sent.templateError().isEmpty()) {
             delivery =
                     sent.withReply(
                             sent.reply() + ", but a template failed: " + sent.templateError());
         }
         return new Tested(
-                new Place(receiver, integration.name(), integration.index()), delivery, took);
+                new IntegrationId(receiver, integration.name(), integration.index()),
+                delivery,
+                took);
     }
 
     /// Waits for the outcome of a call or an SMS.
-    private static Delivery outcome(FollowUp followUp, Delivery.Delivered accepted)
+    private static SendResult outcome(FollowUp followUp, SendResult.Delivered accepted)
             throws InterruptedException {
         Optional<Ticket> ticket = accepted.ticket();
         if (ticket.isEmpty()) {
@@ -195,7 +201,7 @@ public final class PipelineOutboxService implements OutboxService {
             if (followUp.poll(ticket.get().id())
                     instanceof FollowUp.Ended(var state, String text)) {
                 return state.failure().isPresent()
-                        ? new Delivery.Refused(Delivery.Reason.OTHER, text)
+                        ? new SendResult.Refused(SendResult.FailureReason.OTHER, text)
                         : accepted.withReply(text);
             }
         }
@@ -236,11 +242,11 @@ public final class PipelineOutboxService implements OutboxService {
         if (about.isEmpty()) {
             return Optional.empty();
         }
-        Words words =
+        BoundTemplates templates =
                 teams.wording(about.get().receiver())
                         .orElse(part.config().wording())
                         .about(about.get());
-        return Optional.of(html ? words.html(template) : words.text(template));
+        return Optional.of(html ? templates.html(template) : templates.text(template));
     }
 
     @Override

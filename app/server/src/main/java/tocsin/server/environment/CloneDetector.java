@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 /// keeps the name's file as it is, so a clone shows only when it meets its original. Thread-safe.
 final class CloneDetector {
     /// For this long, the other member may be about to give up the name.
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final String address;
     private final boolean hasMoved;
@@ -36,12 +36,12 @@ final class CloneDetector {
                         .orElseThrow()
                         .firstNanos();
         return hasMoved
-                || (now - first >= PATIENCE.toNanos() && address.compareTo(otherAddress) > 0);
+                || (now - first >= TIMEOUT.toNanos() && address.compareTo(otherAddress) > 0);
     }
 
     private static Meeting continued(Optional<Meeting> before, long now) {
         long first =
-                before.filter(last -> now - last.lastNanos() <= PATIENCE.toNanos())
+                before.filter(last -> now - last.lastNanos() <= TIMEOUT.toNanos())
                         .map(Meeting::firstNanos)
                         .orElse(now);
         return new Meeting(first, now);

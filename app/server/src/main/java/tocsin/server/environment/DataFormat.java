@@ -15,7 +15,7 @@ import tocsin.late.LateAlerts;
 import tocsin.mesh.Mesh;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.ClaimSchema;
-import tocsin.notify.DutySchema;
+import tocsin.notify.SenderStatusSchema;
 import tocsin.oncall.AnnouncedSchema;
 import tocsin.oncall.CalendarSchema;
 import tocsin.oncall.FetchSchema;
@@ -77,7 +77,7 @@ public final class DataFormat {
                         new ClaimSchema(),
                         new ComparisonSchema(),
                         new DeferredSchema(),
-                        new DutySchema(),
+                        new SenderStatusSchema(),
                         new ElectionSchema(),
                         new EndedSessionSchema(),
                         new SubmissionSchema(),

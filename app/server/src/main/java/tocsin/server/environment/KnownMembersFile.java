@@ -12,7 +12,7 @@ import tocsin.files.PrivateFiles;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.wire.KnownMembers;
 import tocsin.mesh.wire.KnownMembers.Member;
-import tocsin.notify.DutySchema;
+import tocsin.notify.SenderStatusSchema;
 
 import java.io.IOException;
 import java.nio.channels.Channels;
@@ -106,7 +106,7 @@ final class KnownMembersFile implements AutoCloseable {
     /// The peers in data that has no list, as after an upgrade or a restore. A member that does not
     /// name them in `--cluster.peer` would otherwise shut them out.
     private static List<Member> formerPeers(Path directory, String self, Instant now) {
-        var schema = new DutySchema();
+        var schema = new SenderStatusSchema();
         Path log = directory.resolve("state").resolve(schema.name());
         var peers = new ArrayList<Member>();
         try {

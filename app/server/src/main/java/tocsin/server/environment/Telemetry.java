@@ -22,12 +22,12 @@ import tocsin.http.Network;
 import tocsin.http.Tls;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.receipt.FollowUp;
@@ -170,7 +170,7 @@ public final class Telemetry implements AutoCloseable {
     /// Sends through `observed`, and leaves every other method to the integration's own notifier.
     public record ObservedNotifier(Notifier plain, Notifier observed) implements Notifier {
         @Override
-        public Delivery send(SendRequest request) throws InterruptedException {
+        public SendResult send(SendRequest request) throws InterruptedException {
             return observed.send(request);
         }
 
@@ -200,14 +200,14 @@ public final class Telemetry implements AutoCloseable {
         }
     }
 
-    private Delivery send(Integration integration, SendRequest request, Route root)
+    private SendResult send(Integration integration, SendRequest request, Route root)
             throws InterruptedException {
         Tracing current = tracing;
-        Delivery result =
+        SendResult result =
                 current == null
                         ? integration.notifier().send(request)
                         : current.send(integration, request);
-        if (result instanceof Delivery.Delivered) {
+        if (result instanceof SendResult.Delivered) {
             recorder.ifPresent(
                     events -> events.delivered(request.notification(), integration, root));
         }
@@ -256,7 +256,7 @@ public final class Telemetry implements AutoCloseable {
                 event -> {
                     pending.add(event);
                     if (pending.size() == 1) {
-                        loop.surely(recordPending);
+                        loop.executeUnbounded(recordPending);
                     }
                 };
     }

@@ -8,7 +8,7 @@ import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.FileDifference;
-import tocsin.server.explain.path.Words;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.rulenames.RuleName;
 
@@ -85,7 +85,7 @@ public final class ClusterFiles {
     }
 
     private FileDifference on(Set<String> members, FileDifference found) {
-        return found.prefixed("on " + Words.some(members.stream().map(hosts).toList()) + ", ");
+        return found.prefixed("on " + ShortForms.some(members.stream().map(hosts).toList()) + ", ");
     }
 
     private static byte[] encode(List<FileDifference> differences) {

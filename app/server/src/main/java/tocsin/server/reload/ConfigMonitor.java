@@ -9,7 +9,7 @@ import tocsin.labels.Scope;
 import tocsin.problem.Detector;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
-import tocsin.server.files.Verdict;
+import tocsin.server.files.FileWarnings;
 import tocsin.server.flags.Options;
 import tocsin.server.http.WebSecurity;
 
@@ -84,7 +84,7 @@ public final class ConfigMonitor implements Detector {
                                                 + LoadRecorder.errors(errors, Set.of())
                                                 + ".")));
         var listed = new HashMap<Optional<Scope>, Integer>();
-        for (Verdict.Warning warning :
+        for (FileWarnings.Warning warning :
                 Stream.concat(
                                 web.warnings().stream().map(this::forViewers),
                                 warnings.current().stream())
@@ -102,8 +102,8 @@ public final class ConfigMonitor implements Detector {
     }
 
     /// A viewer must not learn which token is easy to guess.
-    private Verdict.Warning forViewers(String ofWeb) {
-        return new Verdict.Warning(
+    private FileWarnings.Warning forViewers(String ofWeb) {
+        return new FileWarnings.Warning(
                 security.requiresAuthentication()
                         ? "The web configuration has a likely mistake: "
                                 + LoadRecorder.errors(ofWeb, Set.of())

@@ -5,9 +5,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.config.SecretFile;
+import tocsin.server.files.FileWarnings;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
-import tocsin.server.files.Verdict;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
-/// The [Verdict] on the configuration in force, and the warnings about flags. Thread-safe.
+/// The [FileWarnings] on the configuration in force, and the warnings about flags. Thread-safe.
 public final class ConfigWarnings {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigWarnings.class);
 
@@ -29,7 +29,7 @@ public final class ConfigWarnings {
     private final ActiveConfiguration config;
     private final ReentrantLock lock = new ReentrantLock();
     private @Nullable Configuration judged;
-    private List<Verdict.Warning> current = List.of();
+    private List<FileWarnings.Warning> current = List.of();
 
     /// The secret files that could not be read at the last load, and have not been readable since.
     private List<SecretFile> unreadable = List.of();
@@ -68,7 +68,7 @@ public final class ConfigWarnings {
     /// The warnings. Those that a team's change has caused are logged now. Each change makes a new
     /// configuration, whose `equals` would compare all rules.
     @SuppressWarnings("ReferenceEquality")
-    List<Verdict.Warning> current() {
+    List<FileWarnings.Warning> current() {
         lock.lock();
         try {
             if (judged != config.current()) {
@@ -80,33 +80,33 @@ public final class ConfigWarnings {
         }
     }
 
-    private void judge(Set<Verdict.Warning> logged) {
+    private void judge(Set<FileWarnings.Warning> logged) {
         Configuration running = config.current();
         ServerFiles files = reader.inForce();
         judged = running;
         TeamConfigs.InForce teams = config.teams().inForce();
-        var found = new ArrayList<Verdict.Warning>();
-        beyondFiles(files.own()).forEach(text -> found.add(new Verdict.Warning(text)));
-        found.addAll(Verdict.of(files, teams, running.routing().pipeline()));
-        found.addAll(Verdict.advisories(files, teams));
+        var found = new ArrayList<FileWarnings.Warning>();
+        beyondFiles(files.own()).forEach(text -> found.add(new FileWarnings.Warning(text)));
+        found.addAll(FileWarnings.of(files, teams, running.routing().pipeline()));
+        found.addAll(FileWarnings.advisories(files, teams));
         current = found;
         current.stream().filter(each -> !logged.contains(each)).forEach(ConfigWarnings::log);
     }
 
-    private static void log(Verdict.Warning warning) {
+    private static void log(FileWarnings.Warning warning) {
         LOG.atWarn()
                 .addKeyValue("manual", "/manual/guides/configuration.html#warnings")
                 .log(warning.text());
     }
 
-    private List<Verdict.Warning> checkSecrets() {
+    private List<FileWarnings.Warning> checkSecrets() {
         var stillUnreadable = new ArrayList<SecretFile>();
-        var warnings = new ArrayList<Verdict.Warning>();
+        var warnings = new ArrayList<FileWarnings.Warning>();
         for (SecretFile secret : unreadable) {
             Optional<String> problem = secret.problem();
             if (problem.isPresent()) {
                 stillUnreadable.add(secret);
-                warnings.add(new Verdict.Warning(problem.get()));
+                warnings.add(new FileWarnings.Warning(problem.get()));
             }
         }
         unreadable = stillUnreadable;
@@ -115,7 +115,7 @@ public final class ConfigWarnings {
 
     private List<String> beyondFiles(OwnFile own) {
         var warnings = new ArrayList<>(options.warnings());
-        Verdict.ofScopes(config.scopes(), labelOfRoles).ifPresent(warnings::add);
+        FileWarnings.ofScopes(config.scopes(), labelOfRoles).ifPresent(warnings::add);
         if (!options.web().otlpReceiver() && own.sets("otlp")) {
             warnings.add(own.describe("otlp", "has no effect without --web.enable-otlp-receiver"));
         }

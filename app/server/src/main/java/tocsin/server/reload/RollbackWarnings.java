@@ -4,7 +4,7 @@ import tocsin.config.OwnKeys;
 import tocsin.files.LastValidFiles;
 import tocsin.files.TextFiles;
 import tocsin.labels.Quoting;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.server.member.configuration.Configuration;
 
@@ -32,7 +32,7 @@ public record RollbackWarnings(Path data) {
     /// Stores those of a configuration whose `alertmanager.yml` is `file`.
     public void write(Configuration loaded, Path file) {
         var warnings = new ArrayList<String>();
-        Reach reach = loaded.reach();
+        ReceiverGraph reach = loaded.reach();
         for (String name : ConfiguredReach.routed(loaded.routing().pipeline().route())) {
             if (reach.integrations(name).isEmpty() && !reach.discards(name)) {
                 warnings.add(

@@ -69,7 +69,7 @@ public final class ReplicatedSessions implements EndedSessions {
                         .filter(each -> each.name().equals(EndedSessionSchema.NAME))
                         .flatMap(each -> each.peers().stream())
                         .toList();
-        return peers.isEmpty() ? mesh.isSettled() : peers.stream().anyMatch(MeshView.Peer::inStep);
+        return peers.isEmpty() ? mesh.isSettled() : peers.stream().anyMatch(MeshView.Peer::inSync);
     }
 
     @Override

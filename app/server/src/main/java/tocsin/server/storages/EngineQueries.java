@@ -36,7 +36,7 @@ public record EngineQueries(Engine engine) implements ConfinableQueries {
 
     @Override
     public QueryResult instant(String query, Instant at) {
-        return convert(engine.instant(query, at.toEpochMilli(), Engine.Wishes.none()));
+        return convert(engine.instant(query, at.toEpochMilli(), Engine.QueryOptions.none()));
     }
 
     @Override
@@ -47,7 +47,7 @@ public record EngineQueries(Engine engine) implements ConfinableQueries {
                         start.toEpochMilli(),
                         end.toEpochMilli(),
                         step.toMillis(),
-                        Engine.Wishes.none()));
+                        Engine.QueryOptions.none()));
     }
 
     private static QueryResult convert(Result result) {

@@ -242,7 +242,7 @@ final class OutgoingResults {
                         write.samplesPerSend(),
                         write.shards().min(),
                         write.shards().max(),
-                        write.mostPending());
+                        write.maxPending());
 
         RemoteWriteSink known = sinks.get(name);
         if (known == null) {

@@ -28,10 +28,10 @@ import tocsin.config.alertmanager.TracingSettings;
 import tocsin.history.Event;
 import tocsin.http.Network;
 import tocsin.labels.Fingerprint;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.server.tracing.Origins.Origin;
 import tocsin.version.Version;
 
@@ -178,7 +178,8 @@ public final class Tracing implements AutoCloseable {
     }
 
     /// Makes one delivery attempt in a client span.
-    public Delivery send(Integration integration, SendRequest request) throws InterruptedException {
+    public SendResult send(Integration integration, SendRequest request)
+            throws InterruptedException {
         Notification notification = request.notification();
         List<Fingerprint> alerts = fingerprints(notification.alerts());
         SpanBuilder builder =
@@ -200,13 +201,15 @@ public final class Tracing implements AutoCloseable {
                         (_, name, value) -> headers.put(name, value));
         span.setStatus(StatusCode.ERROR, "aborted");
         try {
-            Delivery result = integration.notifier().send(request.withTraceHeaders(headers));
+            SendResult result = integration.notifier().send(request.withTraceHeaders(headers));
             switch (result) {
-                case Delivery.Delivered delivered ->
+                case SendResult.Delivered delivered ->
                         span.setStatus(StatusCode.OK)
                                 .setAttribute("alerting.notify.reply", delivered.reply());
-                case Delivery.TryLater failure -> span.setStatus(StatusCode.ERROR, failure.cause());
-                case Delivery.Refused failure -> span.setStatus(StatusCode.ERROR, failure.cause());
+                case SendResult.Retryable failure ->
+                        span.setStatus(StatusCode.ERROR, failure.cause());
+                case SendResult.Refused failure ->
+                        span.setStatus(StatusCode.ERROR, failure.cause());
             }
             return result;
         } finally {

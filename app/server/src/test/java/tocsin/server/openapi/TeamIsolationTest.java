@@ -276,16 +276,16 @@ final class TeamIsolationTest {
                                 "{'from':'%s','compare':true}"
                                         .formatted(Instant.now().minusSeconds(10))));
         eventually(() -> assertThat(user.json(API + "/replay/" + replay).has("report")).isTrue());
-        JsonNode letter = deadLetters(user).getFirst();
+        JsonNode outboxEntry = deadLetters(user).getFirst();
         return new Things(
                 name,
                 fingerprint,
                 silence,
                 recurring,
                 notebook,
-                letter.path("id").asText(),
-                letter.path("groupKey").asText(),
-                letter.path("receiver").asText(),
+                outboxEntry.path("id").asText(),
+                outboxEntry.path("groupKey").asText(),
+                outboxEntry.path("receiver").asText(),
                 replay,
                 rules.toString());
     }

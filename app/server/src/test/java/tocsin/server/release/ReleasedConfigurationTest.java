@@ -21,8 +21,8 @@ import tocsin.server.configs.Content;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.release.DataFixture.BacklogSource;
 import tocsin.server.shadow.rules.ComparisonEntry;
+import tocsin.server.shadow.rules.ComparisonResult;
 import tocsin.server.shadow.rules.ComparisonSchema;
-import tocsin.server.shadow.rules.Finding;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -150,8 +150,11 @@ final class ReleasedConfigurationTest {
                                             "moving.yml", "moving", "moved", false));
                     assertThat(rule.mode()).isEqualTo(ComparisonEntry.Mode.SHADOW);
                     assertThat(rule.findings())
-                            .extracting(Finding::subject, Finding::result)
-                            .contains(tuple(Finding.Subject.RULE, Finding.Result.DIFFERENT));
+                            .extracting(ComparisonResult::subject, ComparisonResult::result)
+                            .contains(
+                                    tuple(
+                                            ComparisonResult.Subject.RULE,
+                                            ComparisonResult.Result.DIFFERENT));
                 });
     }
 

@@ -34,8 +34,8 @@ import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.Claim;
 import tocsin.notify.ClaimSchema;
-import tocsin.notify.DutySchema;
-import tocsin.outbox.Letter;
+import tocsin.notify.SenderStatusSchema;
+import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.OutboxSchema;
 import tocsin.outbox.PauseSchema;
 import tocsin.promql.source.SourceException;
@@ -275,12 +275,17 @@ final class ReleasedDataTest {
                         expected(
                                 List.of("fixture", "fixture", "fixture"),
                                 List.of("fixture", "peer")));
-        assertThat(open(new DutySchema()).get("fixture").since()).isBetween(origin, loop.now());
+        assertThat(open(new SenderStatusSchema()).get("fixture").since())
+                .isBetween(origin, loop.now());
         assertThat(open(new OutboxSchema()).values())
-                .extracting(Letter::state, Letter::attempts, Letter::firing, Letter::cause)
+                .extracting(
+                        OutboxEntry::state,
+                        OutboxEntry::attempts,
+                        OutboxEntry::firing,
+                        OutboxEntry::cause)
                 .containsExactly(
                         tuple(
-                                Letter.State.PENDING,
+                                OutboxEntry.State.PENDING,
                                 1,
                                 Set.of(THROTTLED.fingerprint()),
                                 "unexpected status code 429"));

@@ -64,7 +64,7 @@ final class ReleasedHistoryTest {
                                 Detail.Attempt.Trigger.NEW_ALERTS,
                                 "new alerts added",
                                 Optional.empty()));
-        assertThat(details(Event.Kind.TOLD_ELSEWHERE))
+        assertThat(details(Event.Kind.DELIVERED_BY_PEER))
                 .contains(new Detail.SentByPeer("peer", 2, 0), new Detail.SentByPeer("peer", 0, 1));
         assertThat(details(Event.Kind.DELIVERED))
                 .containsOnly(

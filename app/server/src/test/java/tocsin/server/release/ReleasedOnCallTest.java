@@ -25,7 +25,7 @@ import tocsin.oncall.OverrideSchema;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Shift;
 import tocsin.oncall.ShiftOverride;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
 import tocsin.receipt.ReceiptSchema;
@@ -301,7 +301,10 @@ final class ReleasedOnCallTest {
             var reply =
                     member.pipeline()
                             .replies()
-                            .acknowledge(Set.of(new Place("cy-call", "twilio", 0)), "ringing", "");
+                            .acknowledge(
+                                    Set.of(new IntegrationId("cy-call", "twilio", 0)),
+                                    "ringing",
+                                    "");
             member.run(Map.of(), 660);
 
             assertThat(reply).isCompletedWithValue(Replies.Result.ACKNOWLEDGED);

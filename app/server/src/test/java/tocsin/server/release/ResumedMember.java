@@ -15,16 +15,16 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatcherParser;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshTiming;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
+import tocsin.oncall.BuiltInAlerts;
 import tocsin.oncall.Calendars;
 import tocsin.oncall.Heartbeats;
-import tocsin.oncall.Notices;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
 import tocsin.oncall.OnCallMetrics;
@@ -118,7 +118,7 @@ final class ResumedMember implements AutoCloseable {
                         registry);
         this.pipeline =
                 new AlertPipeline(
-                        new AlertPipeline.Parts(
+                        new AlertPipeline.Dependencies(
                                 loop,
                                 Runnable::run,
                                 mesh,
@@ -141,7 +141,7 @@ final class ResumedMember implements AutoCloseable {
         OnCallHost host = pipeline.onCallHost();
         host.use(config);
         pipeline.use(pipeline.config());
-        Notices notices = host.notices(URL);
+        BuiltInAlerts notices = host.notices(URL);
         var metrics = new OnCallMetrics(registry, host.rosters(), loop::now);
         var calendars =
                 new Calendars(
@@ -166,7 +166,7 @@ final class ResumedMember implements AutoCloseable {
         part.start();
         new ProblemMonitor(
                         new AlarmOutlet(
-                                new ProblemMonitor.Parts(loop, pipeline, host, peers, URL),
+                                new ProblemMonitor.Dependencies(loop, pipeline, host, peers, URL),
                                 () -> ProblemMonitor.Config.of(problems)),
                         registry)
                 .start();
@@ -303,9 +303,9 @@ final class ResumedMember implements AutoCloseable {
 
     private final class Provider implements Notifier, FollowUp {
         @Override
-        public Delivery send(SendRequest request) {
+        public SendResult send(SendRequest request) {
             notifications.add(request.notification());
-            return new Delivery.Delivered(Map.of(), "");
+            return new SendResult.Delivered(Map.of(), "");
         }
 
         @Override

@@ -225,7 +225,7 @@ class ExplainReasonsTest {
 
     /// Waits until all members give one verdict with this code, and returns an answer.
     private static JsonNode await(String filter, String code) throws Exception {
-        return await(filter, answer -> answer.path("code").asText().equals(code));
+        return await(filter, response -> response.path("code").asText().equals(code));
     }
 
     private static JsonNode await(String filter, Predicate<JsonNode> wanted) throws Exception {
@@ -289,8 +289,8 @@ class ExplainReasonsTest {
     void aRejectedSampleOfALiveSeriesIsMentioned() throws Exception {
         await(
                 "Conflict",
-                answer ->
-                        answer.path("notes").findValuesAsText("code").stream()
+                response ->
+                        response.path("notes").findValuesAsText("code").stream()
                                 .filter(code -> !code.startsWith("config"))
                                 .toList()
                                 .equals(List.of("sample-conflict")));
@@ -301,22 +301,23 @@ class ExplainReasonsTest {
         post("/api/v2/alerts", "[{'labels': 1}]");
         await(
                 "Nothing",
-                answer ->
-                        answer.path("error")
+                response ->
+                        response.path("error")
                                 .asText()
                                 .contains("Unidentified alerts were rejected"));
         post("/api/v1/write", "application/x-protobuf", Transport.packed(new byte[] {10, 100}));
         await(
                 "Stopped",
-                answer -> answer.path("notes").findValuesAsText("code").contains("write-failed"));
+                response ->
+                        response.path("notes").findValuesAsText("code").contains("write-failed"));
     }
 
     @Test
     void anUnreachableExternalAlertmanagerIsMentionedForAFiringRule() throws Exception {
         await(
                 "Renamed",
-                answer ->
-                        answer.path("notes")
+                response ->
+                        response.path("notes")
                                 .findValuesAsText("code")
                                 .contains("forwarding-failed"));
     }
@@ -356,7 +357,8 @@ class ExplainReasonsTest {
         post("/-/reload", "");
         await(
                 "Nothing",
-                answer -> answer.path("notes").findValuesAsText("code").contains("config-differs"));
+                response ->
+                        response.path("notes").findValuesAsText("code").contains("config-differs"));
 
         Files.writeString(
                 home(0).resolve("more.yml"),

@@ -7,8 +7,8 @@ import tocsin.labels.Labels;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.pipeline.Explanation;
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.PathLine.Weight;
 import tocsin.server.explain.path.PathTracer;
 import tocsin.server.explain.path.Stage;
 import tocsin.server.explain.path.TracedAlert;
@@ -54,7 +54,7 @@ public record AlertReport(
     }
 
     /// A copy whose path begins with these findings.
-    AlertReport after(List<Finding> first) {
+    AlertReport after(List<PathLine> first) {
         var longer =
                 new PathTracer.Trace(
                         Stream.concat(first.stream(), path().stream()).toList(),
@@ -72,20 +72,20 @@ public record AlertReport(
         return causes().stream().map(each -> "; " + each.clause()).collect(Collectors.joining());
     }
 
-    private List<Finding> causes() {
+    private List<PathLine> causes() {
         return Verdicts.causes(cause(), path());
     }
 
     /// That of the first cause in the verdict.
     Weight weight() {
-        return causes().stream().map(Finding::weight).findFirst().orElse(Weight.NONE);
+        return causes().stream().map(PathLine::weight).findFirst().orElse(Weight.NONE);
     }
 
     /// What the verdict says of several notifications, or of a missing second one.
     Optional<String> sequence() {
         return causes().stream()
                 .filter(cause -> cause.weight() == Weight.SEQUENCE)
-                .map(Finding::clause)
+                .map(PathLine::clause)
                 .findFirst();
     }
 
@@ -95,8 +95,8 @@ public record AlertReport(
     }
 
     /// What a short answer shows besides the verdict.
-    public List<Finding> notable() {
-        List<Finding> said = causes();
+    public List<PathLine> notable() {
+        List<PathLine> said = causes();
         return path().stream()
                 .filter(each -> each.isNotable() && !said.contains(each))
                 .filter(each -> each.leads() || each.stage().compareTo(reached()) <= 0)
@@ -112,7 +112,7 @@ public record AlertReport(
     public Stage deciding() {
         return causes().stream()
                 .filter(each -> each.leads() && reason == Reason.SENT)
-                .map(Finding::stage)
+                .map(PathLine::stage)
                 .findFirst()
                 .orElseGet(this::reached);
     }
@@ -137,14 +137,14 @@ public record AlertReport(
                 receivers(),
                 TIME.matcher(outcome).replaceAll(""),
                 causes().stream()
-                        .filter(Finding::leads)
+                        .filter(PathLine::leads)
                         .limit(1)
                         .map(each -> List.of(each.stage(), each.kind(), each.weight()))
                         .toList());
     }
 
     /// What each stage decided.
-    public List<Finding> path() {
+    public List<PathLine> path() {
         return trace.findings();
     }
 

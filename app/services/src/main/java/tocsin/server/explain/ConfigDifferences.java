@@ -12,9 +12,9 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 import tocsin.server.rulenames.RuleName;
 
 import java.time.Duration;
@@ -41,7 +41,7 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
                 .map(FileDifference::cause)
                 .filter(each -> isRuleMissing || each.reason() == Reason.NOT_RELOADED)
                 .limit(MAX_SHOWN)
-                .map(each -> new Cause(each.reason(), Words.sentence(each.text())))
+                .map(each -> new Cause(each.reason(), ShortForms.sentence(each.text())))
                 .toList();
     }
 
@@ -57,12 +57,12 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
                         each.cause().reason() == Reason.NOT_RELOADED
                                 && !ruleFiles.contains(each.file())
                                 && each.team().map(team -> team.contains(alert)).orElse(true))
-                .map(each -> Words.sentence(each.cause().text()))
+                .map(each -> ShortForms.sentence(each.cause().text()))
                 .findFirst();
     }
 
     /// The other versions of a loaded rule, and of the recording rules that it reads.
-    List<Finding> of(RuleGroupSpec group, RuleSpec rule) {
+    List<PathLine> of(RuleGroupSpec group, RuleSpec rule) {
         Optional<Scope> team = group.scope().filter(_ -> SourceGroups.sourceOf(group).isEmpty());
         List<RuleName> names =
                 Stream.concat(
@@ -74,7 +74,7 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
                                         .limit(MAX_SHOWN)
                                         .map(metric -> new RuleName(metric, false)))
                         .toList();
-        Stream<Finding> written =
+        Stream<PathLine> written =
                 files.differences().stream()
                         .filter(each ->
                                 each.team().equals(team)
@@ -82,7 +82,7 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
                         .filter(each -> each.cause().reason() != Reason.RULE_NOT_READ)
                         .map(each ->
                                 Stage.RULE
-                                        .differs(Words.sentence(each.cause().text()))
+                                        .differs(ShortForms.sentence(each.cause().text()))
                                         .leading(each.cause().reason() == Reason.NOT_RELOADED));
         return Stream.concat(written, names.stream().flatMap(name -> lastEdit(name, team).stream()))
                 .limit(MAX_SHOWN)
@@ -90,7 +90,7 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
     }
 
     /// Includes edits after the time that is explained, because today's text is used for it.
-    private Optional<Finding> lastEdit(RuleName rule, Optional<Scope> team) {
+    private Optional<PathLine> lastEdit(RuleName rule, Optional<Scope> team) {
         return history.newest(
                         EventQuery.ALL
                                 .kinds(Event.Kind.REFUSED::equals)

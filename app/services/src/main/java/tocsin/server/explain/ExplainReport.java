@@ -4,10 +4,10 @@ import static tocsin.pipeline.DeliveryStatus.asClause;
 
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.PathLine.Weight;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -201,7 +201,7 @@ public record ExplainReport(
 
     private static Cause withLead(Cause cause, RuleReport rule) {
         return rule.path().stream()
-                .filter(Finding::leads)
+                .filter(PathLine::leads)
                 .map(found -> asClause(found.text()))
                 .filter(text -> !cause.text().contains(text))
                 .findFirst()
@@ -240,7 +240,7 @@ public record ExplainReport(
             AlertReport only = inVerdict().getFirst();
             return rules.stream()
                     .flatMap(rule -> rule.path().stream())
-                    .filter(Finding::leads)
+                    .filter(PathLine::leads)
                     .findFirst()
                     .map(found -> only.cause().and(asClause(found.text())))
                     .orElseGet(() -> new Cause(only.reason(), only.verdict()));
@@ -292,11 +292,12 @@ public record ExplainReport(
     private String distinguished(AlertReport alert) {
         List<String> names =
                 inVerdict().stream()
-                        .flatMap(other -> Words.differing(alert.labels(), other.labels()).stream())
+                        .flatMap(other ->
+                                ShortForms.differing(alert.labels(), other.labels()).stream())
                         .distinct()
                         .sorted()
                         .toList();
-        return Words.alert(alert.labels().retain(names).with(Labels.ALERT_NAME, alert.name()));
+        return ShortForms.alert(alert.labels().retain(names).with(Labels.ALERT_NAME, alert.name()));
     }
 
     private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {

@@ -17,9 +17,9 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.path.PathTracer;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.SimilarNames;
 import tocsin.server.explain.path.TracedAlert;
-import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -243,7 +243,10 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 new Cause(
                         first.reason(),
                         "%s. %s: %s"
-                                .formatted(activity.summary(), Words.cut(name), first.verdict())));
+                                .formatted(
+                                        activity.summary(),
+                                        ShortForms.cut(name),
+                                        first.verdict())));
     }
 
     /// The advice for a question that names a receiver as if it were an alert.

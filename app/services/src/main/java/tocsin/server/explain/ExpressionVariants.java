@@ -6,9 +6,9 @@ import tocsin.labels.Labels;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.server.explain.RuleSource.Value;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +29,7 @@ record ExpressionVariants(LiveData data, Expr whole, String fixedLabel) {
     private record Variant(
             Expr part, String replacement, String change, Predicate<Labels> counts) {}
 
-    List<Finding> nearMisses() {
+    List<PathLine> nearMisses() {
         return Expressions.parts(whole)
                 .flatMap(this::variants)
                 .limit(MAX_TRIED)
@@ -45,7 +45,7 @@ record ExpressionVariants(LiveData data, Expr whole, String fixedLabel) {
                                                 "The condition would be true %s: for %s, the value is %s"
                                                         .formatted(
                                                                 each.change,
-                                                                Words.cut(
+                                                                ShortForms.cut(
                                                                         found.labels()
                                                                                 .without(
                                                                                         Set.of(
@@ -70,7 +70,7 @@ record ExpressionVariants(LiveData data, Expr whole, String fixedLabel) {
                                     part,
                                     "(" + print(aggregate.operand()) + ")",
                                     "for a single series, which "
-                                            + Words.cut(print(part))
+                                            + ShortForms.cut(print(part))
                                             + " hides",
                                     _ -> true));
             case Expr.Call call
@@ -85,7 +85,7 @@ record ExpressionVariants(LiveData data, Expr whole, String fixedLabel) {
                                     part,
                                     "last_over_time(" + print(call.arguments().getLast()) + ")",
                                     "for the newest sample, which "
-                                            + Words.cut(print(part))
+                                            + ShortForms.cut(print(part))
                                             + " hides",
                                     _ -> true));
             case Expr.VectorSelector selector -> withoutMatchers(selector);
@@ -113,7 +113,7 @@ record ExpressionVariants(LiveData data, Expr whole, String fixedLabel) {
                                         selector.matchers().stream()
                                                 .filter(each -> !each.equals(omitted))
                                                 .toList()),
-                                "without the matcher " + Words.cut(omitted.toString()),
+                                "without the matcher " + ShortForms.cut(omitted.toString()),
                                 series ->
                                         !omitted.matches(series)
                                                 && (series.has(omitted.name())

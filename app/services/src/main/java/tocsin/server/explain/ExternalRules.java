@@ -6,8 +6,8 @@ import tocsin.labels.Labels;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.explain.path.RunningConfig;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.TracedAlert;
-import tocsin.server.explain.path.Words;
 
 import java.util.List;
 import java.util.Optional;
@@ -62,11 +62,12 @@ record ExternalRules(
         List<String> hosts =
                 source.alerts().stream()
                         .filter(each -> names.contains(each.name()))
-                        .flatMap(each -> Words.generator(each).stream())
+                        .flatMap(each -> ShortForms.generator(each).stream())
                         .distinct()
                         .sorted()
                         .toList();
-        String where = "look in Prometheus" + (hosts.isEmpty() ? "" : " on " + Words.some(hosts));
+        String where =
+                "look in Prometheus" + (hosts.isEmpty() ? "" : " on " + ShortForms.some(hosts));
         Optional<String> known = state.get();
         if (known.isPresent()) {
             return where + ", where " + known.get();

@@ -8,9 +8,9 @@ import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleSource.Value;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +30,7 @@ record FiringAnalysis(LiveData data) {
 
     /// The conditions that hold for one series of the result, and the exceptions that do not. Empty
     /// without a result.
-    List<Finding> findings(Expr expr) {
+    List<PathLine> findings(Expr expr) {
         return data.values(expr).stream()
                 .map(Value::labels)
                 .sorted()
@@ -41,7 +41,7 @@ record FiringAnalysis(LiveData data) {
                 .toList();
     }
 
-    private Stream<Finding> of(Expr expr, Labels series) {
+    private Stream<PathLine> of(Expr expr, Labels series) {
         if (data.queries() >= MAX_QUERIES) {
             return Stream.empty();
         }
@@ -77,7 +77,7 @@ record FiringAnalysis(LiveData data) {
 
     /// The labels that routes, silences and inhibitions cannot use, because an aggregation removes
     /// them.
-    private Optional<Finding> droppedLabels(Expr expr, Labels series) {
+    private Optional<PathLine> droppedLabels(Expr expr, Labels series) {
         return Expressions.parts(expr)
                 .filter(Expr.Aggregate.class::isInstance)
                 .findFirst()
@@ -98,9 +98,10 @@ record FiringAnalysis(LiveData data) {
                                 .map(names ->
                                         Stage.RULE.decided(
                                                 "The aggregation "
-                                                        + Words.cut(LiveData.print(aggregate))
+                                                        + ShortForms.cut(LiveData.print(aggregate))
                                                         + " drops these labels of its input: "
-                                                        + Words.cut(String.join(", ", names)))));
+                                                        + ShortForms.cut(
+                                                                String.join(", ", names)))));
     }
 
     private String whyEmpty(Expr expr) {
@@ -115,7 +116,7 @@ record FiringAnalysis(LiveData data) {
                 .min(Comparator.comparing(Value::labels));
     }
 
-    private Optional<Finding> comparison(Expr.Binary binary, Labels series) {
+    private Optional<PathLine> comparison(Expr.Binary binary, Labels series) {
         boolean reversed = binary.left().type() == ValueType.SCALAR;
         Expr measured = reversed ? binary.right() : binary.left();
         return value(measured, series)
@@ -177,7 +178,7 @@ record FiringAnalysis(LiveData data) {
                 .orElse("");
     }
 
-    private Finding exception(Expr.Binary unless, Labels series) {
+    private PathLine exception(Expr.Binary unless, Labels series) {
         List<Value> right = data.unfiltered(unless.right());
         return Stage.RULE.missed(
                 "The exception unless %s did not apply, because %s"

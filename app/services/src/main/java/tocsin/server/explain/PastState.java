@@ -100,7 +100,7 @@ final class PastState {
                             route,
                             event,
                             (first, next) -> first.detail().equals(next.detail()) ? first : next);
-            case DELIVERED, TOLD_ELSEWHERE -> {
+            case DELIVERED, DELIVERED_BY_PEER -> {
                 if (event.firing().contains(alert)) {
                     // A step's receiver is not the one whose route was muted.
                     boolean isStep =

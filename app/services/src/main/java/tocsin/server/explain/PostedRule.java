@@ -5,7 +5,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.eval.QueryException;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
 import tocsin.server.explain.path.Stage;
 
 import java.net.URLDecoder;
@@ -43,7 +43,7 @@ public final class PostedRule {
     }
 
     /// Why an alert fires; empty without a storage or an expression.
-    List<Finding> findings(Alert alert) {
+    List<PathLine> findings(Alert alert) {
         Optional<Expr> expression = expression(alert).flatMap(Expressions::parse);
         if (expression.isEmpty() || source.storageOfPostedAlerts().isEmpty()) {
             return List.of();

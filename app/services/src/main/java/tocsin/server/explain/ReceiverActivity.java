@@ -12,8 +12,8 @@ import tocsin.labels.Matcher;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.reason.Reason;
 import tocsin.server.explain.path.RunningConfig;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.SimilarNames;
-import tocsin.server.explain.path.Words;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -127,7 +127,7 @@ final class ReceiverActivity {
                                 Map.Entry.<String, Integer>comparingByValue()
                                         .reversed()
                                         .thenComparing(Map.Entry.comparingByKey()))
-                        .map(entry -> Words.cut(entry.getKey()) + ": " + entry.getValue())
+                        .map(entry -> ShortForms.cut(entry.getKey()) + ": " + entry.getValue())
                         .toList();
         String count = notifications == 0 ? "no" : (isCut ? "at least " : "") + notifications;
         return "Receiver %s got %s%s notification%s in 24h%s"
@@ -136,7 +136,7 @@ final class ReceiverActivity {
                         count,
                         hasMatchers ? " matching" : "",
                         notifications == 1 ? "" : "s",
-                        names.size() > 1 ? " (" + Words.some(names) + ")" : "");
+                        names.size() > 1 ? " (" + ShortForms.some(names) + ")" : "");
     }
 
     /// Why the receiver had no alerts.

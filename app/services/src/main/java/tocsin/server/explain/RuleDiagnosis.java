@@ -22,7 +22,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleReport.State;
 import tocsin.server.explain.RuleSource.Value;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -153,10 +153,10 @@ record RuleDiagnosis(
                 path(input, outcome, isPast));
     }
 
-    private List<Finding> path(InputDiagnosis input, Outcome outcome, boolean isPast) {
+    private List<PathLine> path(InputDiagnosis input, Outcome outcome, boolean isPast) {
         Instant at = input.rejections().at();
         var trace = new RuleTrace(source, group.spec(), spec, expression());
-        var path = new ArrayList<Finding>();
+        var path = new ArrayList<PathLine>();
         outcome.firing().stream()
                 .sorted()
                 .findFirst()

@@ -1,7 +1,7 @@
 package tocsin.server.explain;
 
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
 import tocsin.server.explain.path.Stage;
 
 import java.util.List;
@@ -23,7 +23,7 @@ public record RuleReport(
         Reason reason,
         String verdict,
         List<Cause> notes,
-        List<Finding> path) {
+        List<PathLine> path) {
     /// A rule that is not evaluated.
     static RuleReport notLoaded(String name, String file, Cause cause) {
         return new RuleReport(
@@ -40,10 +40,10 @@ public record RuleReport(
     }
 
     /// What a short answer shows besides the verdict.
-    public List<Finding> notable() {
+    public List<PathLine> notable() {
         return path.stream()
                 .filter(each ->
-                        each.kind() != Finding.Kind.DECISION
+                        each.kind() != PathLine.Kind.DECISION
                                 || (each.stage() != Stage.RULE && reason != Reason.FIRING))
                 .toList();
     }

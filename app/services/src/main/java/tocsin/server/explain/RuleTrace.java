@@ -9,9 +9,9 @@ import tocsin.promql.eval.QueryException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.RuleSource.Value;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,8 +25,8 @@ record RuleTrace(
         RuleSource source, RuleGroupSpec group, RuleSpec.Alerting spec, String expression) {
     /// @param alert the labels of one firing alert, before relabelling
     /// @param keptSince since when only `keep_firing_for` keeps it firing, if that is known
-    List<Finding> firing(Labels alert, Optional<Instant> keptSince, Instant at) {
-        var findings = new ArrayList<Finding>();
+    List<PathLine> firing(Labels alert, Optional<Instant> keptSince, Instant at) {
+        var findings = new ArrayList<PathLine>();
         keptSince.ifPresent(since ->
                 findings.add(
                         Stage.RULE
@@ -52,32 +52,32 @@ record RuleTrace(
                         findings.add(
                                 Stage.RULE.missed(
                                         "The rule's label %s did not apply, because its template %s gave no text"
-                                                .formatted(name, Words.cut(template))));
+                                                .formatted(name, ShortForms.cut(template))));
                     }
                 });
         source.droppedBy(alert).map(Stage.ALERT::decided).ifPresent(findings::add);
         source.relabel(alert)
                 .ifPresent(routed -> {
                     List<String> changes =
-                            Words.differing(alert, routed).stream()
+                            ShortForms.differing(alert, routed).stream()
                                     .sorted(Comparator.comparing(name -> !alert.has(name)))
                                     .map(name ->
-                                            Words.label(alert, name)
+                                            ShortForms.label(alert, name)
                                                     + " to "
-                                                    + Words.label(routed, name))
+                                                    + ShortForms.label(routed, name))
                                     .toList();
                     if (!changes.isEmpty()) {
                         findings.add(
                                 Stage.ALERT.decided(
                                         "Before routing, alert_relabel_configs or external_labels"
                                                 + " change "
-                                                + Words.some(changes)));
+                                                + ShortForms.some(changes)));
                     }
                 });
         return findings;
     }
 
-    private List<Finding> condition(Labels alert, Instant at) {
+    private List<PathLine> condition(Labels alert, Instant at) {
         var ofSeries = new ArrayList<Matcher>();
         alert.without(spec.labels().keySet())
                 .without(Set.of(Labels.ALERT_NAME))
@@ -96,7 +96,7 @@ record RuleTrace(
                                                             + ") has passed"))
                             .leading(!spec.keepFiringFor().isZero()));
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<PathLine>();
         Expressions.parse(expression)
                 .ifPresent(parsed -> findings.addAll(new FiringAnalysis(data).findings(parsed)));
         findings.add(
@@ -107,15 +107,15 @@ record RuleTrace(
                                         + format(spec.holdFor())
                                         + ")"));
         Labels series = result.getFirst().labels();
-        Words.differing(series, alert).stream()
+        ShortForms.differing(series, alert).stream()
                 .filter(name -> series.has(name) && spec.labels().containsKey(name))
                 .forEach(name ->
                         findings.add(
                                 Stage.RULE.decided(
                                         "The labels of the rule or its group replace the series' %s by %s"
                                                 .formatted(
-                                                        Words.label(series, name),
-                                                        Words.label(alert, name)))));
+                                                        ShortForms.label(series, name),
+                                                        ShortForms.label(alert, name)))));
         return findings;
     }
 }

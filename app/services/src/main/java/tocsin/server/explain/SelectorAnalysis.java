@@ -10,7 +10,7 @@ import tocsin.labels.Quoting;
 import tocsin.promql.ast.Expr;
 import tocsin.reason.Reason;
 import tocsin.server.explain.RuleSource.Value;
-import tocsin.server.explain.path.Words;
+import tocsin.server.explain.path.ShortForms;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -106,10 +106,10 @@ public record SelectorAnalysis(LiveData data) {
                     Reason.LABEL_MISMATCH,
                     none
                             + " with the requested labels, only "
-                            + Words.some(
+                            + ShortForms.some(
                                     others.stream()
                                             .map(each ->
-                                                    Words.cut(
+                                                    ShortForms.cut(
                                                             each.without(Set.of(Labels.METRIC_NAME))
                                                                     .toString()))
                                             .toList()));

@@ -6,8 +6,8 @@ import tocsin.reason.Reason;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.explain.RuleSource.Value;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.SimilarNames;
-import tocsin.server.explain.path.Words;
 
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,7 +57,9 @@ record SimilarSeries(RuleSource source, RuleGroupSpec group, Instant at) {
                                         .thenComparing(Comparator.naturalOrder()))
                         .map(series -> {
                             String start =
-                                    "the series " + Words.cut(series.toString()) + " is live, but ";
+                                    "the series "
+                                            + ShortForms.cut(series.toString())
+                                            + " is live, but ";
                             if (series.retain(names).size() < names.size()) {
                                 return new Cause(
                                         Reason.OUTSIDE_SCOPE,

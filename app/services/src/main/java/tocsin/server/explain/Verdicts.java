@@ -1,8 +1,8 @@
 package tocsin.server.explain;
 
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.PathLine.Weight;
 import tocsin.server.explain.path.Stage;
 
 import java.util.ArrayList;
@@ -35,18 +35,18 @@ final class Verdicts {
 
     private Verdicts() {}
 
-    static List<Finding> causes(Cause outcome, List<Finding> path) {
-        List<Finding> ranked =
+    static List<PathLine> causes(Cause outcome, List<PathLine> path) {
+        List<PathLine> ranked =
                 path.stream()
                         .filter(each ->
                                 each.weight() != Weight.NONE && accountsFor(each, outcome.reason()))
                         .sorted(
-                                Comparator.comparing(Finding::weight)
+                                Comparator.comparing(PathLine::weight)
                                         .thenComparingInt(Verdicts::place))
                         .toList();
-        var chosen = new ArrayList<Finding>();
+        var chosen = new ArrayList<PathLine>();
         int words = words(outcome.text());
-        for (Finding each : ranked) {
+        for (PathLine each : ranked) {
             boolean fits = words + words(each.clause()) <= MAX_WORDS;
             boolean isNew =
                     chosen.stream().noneMatch(other -> other.clause().equals(each.clause()));
@@ -62,7 +62,7 @@ final class Verdicts {
 
     /// Equal weights keep the order of the path, with two exceptions. A silence or inhibition is
     /// written for fewer alerts than a route, and so says more; an ordinary origin says least.
-    private static int place(Finding finding) {
+    private static int place(PathLine finding) {
         return switch (finding.stage()) {
             case MUTING -> -1;
             case ALERT -> finding.leads() ? 0 : 1;
@@ -74,10 +74,10 @@ final class Verdicts {
         return text.split(" ", -1).length;
     }
 
-    private static boolean accountsFor(Finding finding, Reason outcome) {
+    private static boolean accountsFor(PathLine finding, Reason outcome) {
         Stage stage = finding.stage();
-        boolean mutes = stage == Stage.MUTING && finding.kind() == Finding.Kind.DECISION;
-        boolean isStale = finding.kind() == Finding.Kind.DIFFERENCE;
+        boolean mutes = stage == Stage.MUTING && finding.kind() == PathLine.Kind.DECISION;
+        boolean isStale = finding.kind() == PathLine.Kind.DIFFERENCE;
         if (finding.weight() == Weight.SEQUENCE) {
             return UNHINDERED.contains(outcome);
         }

@@ -7,7 +7,7 @@ import tocsin.config.settings.Scopes;
 import tocsin.config.settings.Settings;
 import tocsin.oncall.DeadEnd;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.problem.ProblemSettings;
@@ -96,7 +96,8 @@ public record JoinedFiles(
     /// them counts too.
     public List<String> warnings() {
         return Stream.of(
-                        Verdict.of(server, teams, pipeline).stream().map(Verdict.Warning::text),
+                        FileWarnings.of(server, teams, pipeline).stream()
+                                .map(FileWarnings.Warning::text),
                         deadEnds().stream().map(DeadEnd::text),
                         server.unmatched().stream()
                                 .filter(UnmatchedPattern::isSpare)
@@ -109,7 +110,7 @@ public record JoinedFiles(
     /// because files are often checked on a machine that has no secrets.
     public List<String> advisories() {
         var advisories = new ArrayList<String>();
-        Verdict.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
+        FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
         for (SecretFile secret : server.secrets()) {
             SecretFile.State state = secret.state();
             if (state != SecretFile.State.MISSING) {
@@ -125,7 +126,7 @@ public record JoinedFiles(
     }
 
     /// Where the alerts of each receiver can go, as far as the files say.
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
     }
 

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /// A server's files, each valid and all consistent with each other. Those of teams are not parsed
 /// yet, because their errors do not prevent a start.
 ///
-/// @param warnings the likely mistakes that do not depend on teams; [Verdict] has all
+/// @param warnings the likely mistakes that do not depend on teams; [FileWarnings] has all
 /// @param advisories those that do not fail a strict check
 /// @param unmatched the patterns that match no file
 public record ServerFiles(

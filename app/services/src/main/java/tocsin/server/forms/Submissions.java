@@ -67,7 +67,7 @@ public final class Submissions {
     }
 
     private void end(String form, State state, String location, String notice) {
-        loop.surely(() ->
+        loop.executeUnbounded(() ->
                 map.get(form)
                         .ifPresent(claim -> map.write(form, claim.with(state, location, notice))));
     }

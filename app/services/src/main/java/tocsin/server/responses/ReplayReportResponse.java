@@ -5,7 +5,7 @@ import com.google.common.collect.Lists;
 import tocsin.server.explain.NoiseReport.Count;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.ReplayReport.Pages;
-import tocsin.server.replay.Verdict;
+import tocsin.server.replay.ReplaySummary;
 
 import java.time.Instant;
 import java.time.LocalDate;
@@ -55,7 +55,7 @@ public record ReplayReportResponse(
 
     /// The long lists are views, so that writing a report does not copy it.
     public static ReplayReportResponse of(ReplayReport report) {
-        Verdict verdict = Verdict.of(report);
+        ReplaySummary verdict = ReplaySummary.of(report);
         return new ReplayReportResponse(
                 report.from(),
                 report.to(),

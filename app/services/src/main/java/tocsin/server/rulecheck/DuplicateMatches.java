@@ -16,14 +16,14 @@ import java.util.function.Predicate;
 
 /// Finds joins that succeed only because a condition leaves a side without series for now.
 record DuplicateMatches(LiveData data) {
-    List<Finding> in(Expr expr) {
+    List<RuleMistake> in(Expr expr) {
         return Unfiltered.parts(expr).stream()
                 .filter(Expr.Binary.class::isInstance)
                 .flatMap(part -> check((Expr.Binary) part).stream())
                 .toList();
     }
 
-    private Optional<Finding> check(Expr.Binary join) {
+    private Optional<RuleMistake> check(Expr.Binary join) {
         if (join.operator().isSet()
                 || join.left().type() != ValueType.VECTOR
                 || join.right().type() != ValueType.VECTOR) {
@@ -31,7 +31,7 @@ record DuplicateMatches(LiveData data) {
         }
         Expr.Cardinality cardinality = join.matching().cardinality();
         Expr one = cardinality == Expr.Cardinality.ONE_TO_MANY ? join.left() : join.right();
-        Optional<Finding> found = duplicate(join, one, _ -> true, "aggregate them");
+        Optional<RuleMistake> found = duplicate(join, one, _ -> true, "aggregate them");
         if (found.isPresent() || cardinality != Expr.Cardinality.ONE_TO_ONE) {
             return found;
         }
@@ -40,7 +40,7 @@ record DuplicateMatches(LiveData data) {
         return duplicate(join, join.left(), partners::contains, "add group_left");
     }
 
-    private Optional<Finding> duplicate(
+    private Optional<RuleMistake> duplicate(
             Expr.Binary join, Expr side, Predicate<Labels> matters, String remedy) {
         List<Labels> keys = keys(join, side);
         if (keys.isEmpty()

@@ -32,7 +32,7 @@ final class ExpressionCheck {
     private final CheckTarget target;
     private final LiveData data;
     private final Set<String> recorded;
-    private final List<Finding> findings = new ArrayList<>();
+    private final List<RuleMistake> findings = new ArrayList<>();
     private boolean lacksInput;
 
     /// @param recorded the metrics of the recording rules that are checked too
@@ -42,13 +42,13 @@ final class ExpressionCheck {
         this.recorded = recorded;
     }
 
-    List<Finding> check(Expr expr) {
+    List<RuleMistake> check(Expr expr) {
         visit(expr, true);
         Expr unfiltered = Unfiltered.of(expr);
         if (findings.isEmpty() && !lacksInput && series(expr).filter(List::isEmpty).isPresent()) {
             new ConditionAnalysis(data, (_, cause) -> cause)
                     .whyEmpty(print(unfiltered))
-                    .map(cause -> new Finding(cause.reason() == Reason.LABEL_MISMATCH, cause))
+                    .map(cause -> new RuleMistake(cause.reason() == Reason.LABEL_MISMATCH, cause))
                     .ifPresent(findings::add);
         }
         findings.addAll(new DuplicateMatches(data).in(expr));
@@ -100,9 +100,9 @@ final class ExpressionCheck {
                             findings.subList(before, findings.size())
                                     .removeIf(each ->
                                             each.cause().reason() == Reason.WINDOW_TOO_SHORT);
-                            findings.add(Finding.error(cause));
+                            findings.add(RuleMistake.error(cause));
                         });
-                gauge(call).map(Finding::error).ifPresent(findings::add);
+                gauge(call).map(RuleMistake::error).ifPresent(findings::add);
             }
             case Expr other ->
                     Expressions.operands(other).forEach(operand -> visit(operand, needed));
@@ -127,12 +127,13 @@ final class ExpressionCheck {
         Cause cause = found.get();
         if (cause.reason() == Reason.WINDOW_TOO_SHORT) {
             // The server's lookback may be longer than the default.
-            findings.add(new Finding(needed && isRange, cause));
+            findings.add(new RuleMistake(needed && isRange, cause));
         } else if (!recorded.contains(metric)) {
-            findings.add(new Finding(needed && cause.reason() != Reason.TOO_FEW_SAMPLES, cause));
+            findings.add(
+                    new RuleMistake(needed && cause.reason() != Reason.TOO_FEW_SAMPLES, cause));
         } else if (cause.reason() == Reason.LABEL_MISMATCH) {
             // The recording rule in these files may be newer than the one that runs.
-            findings.add(Finding.warning(cause));
+            findings.add(RuleMistake.warning(cause));
         }
     }
 
@@ -149,10 +150,10 @@ final class ExpressionCheck {
             return;
         }
         if (join.matches()) {
-            join.idleLabels().map(Finding::warning).ifPresent(findings::add);
-            join.uncopiedLabels().map(Finding::error).ifPresent(findings::add);
+            join.idleLabels().map(RuleMistake::warning).ifPresent(findings::add);
+            join.uncopiedLabels().map(RuleMistake::error).ifPresent(findings::add);
         } else if (join.lacksLabels() || binary.operator() != Operator.UNLESS) {
-            findings.add(new Finding(needed, join.mismatch()));
+            findings.add(new RuleMistake(needed, join.mismatch()));
         }
     }
 

@@ -64,12 +64,12 @@ public final class LogicCheck {
     }
 
     /// An expression in a remote storage's dialect has no findings.
-    public List<Finding> check(RuleSpec rule) {
+    public List<RuleMistake> check(RuleSpec rule) {
         Expr expr = Expressions.parse(rule.expression()).orElse(null);
         if (expr == null) {
             return List.of();
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<RuleMistake>();
         Estimate result =
                 new Estimator(recorded, why -> findings.add(Mistake.NEVER_TRUE.found(why)))
                         .of(expr);
@@ -99,7 +99,7 @@ public final class LogicCheck {
         return new Estimator(recorded, _ -> {}).of(expr);
     }
 
-    private static Finding alwaysFires(Estimate result) {
+    private static RuleMistake alwaysFires(Estimate result) {
         return Mistake.ALWAYS_FIRES.found(
                 "it fires %s: %s"
                         .formatted(
@@ -112,7 +112,7 @@ public final class LogicCheck {
                                         : result.why()));
     }
 
-    private static Stream<Finding> valuesInLabels(RuleSpec.Alerting rule) {
+    private static Stream<RuleMistake> valuesInLabels(RuleSpec.Alerting rule) {
         String effect =
                 rule.holdFor().isZero()
                         ? "resolves the alert and starts another"
@@ -125,7 +125,7 @@ public final class LogicCheck {
                                         .formatted(label.getKey(), effect)));
     }
 
-    private Optional<Finding> rateOfSum(Expr expr) {
+    private Optional<RuleMistake> rateOfSum(Expr expr) {
         if (!(expr instanceof Expr.Call call)
                 || !ExpressionCheck.FOR_COUNTERS.contains(call.function().name())) {
             return Optional.empty();
@@ -151,7 +151,7 @@ public final class LogicCheck {
     }
 
     /// Only a comparison that decides alone counts: after `and`, one may ask for enough events.
-    private Stream<Finding> rawCounters(Expr expr) {
+    private Stream<RuleMistake> rawCounters(Expr expr) {
         if (!(Expr.bare(expr) instanceof Expr.Binary binary)) {
             return Stream.empty();
         }

@@ -33,7 +33,7 @@ public enum Mistake {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    Finding found(String text) {
-        return new Finding(false, new Cause(outcome, text), Optional.of(this));
+    RuleMistake found(String text) {
+        return new RuleMistake(false, new Cause(outcome, text), Optional.of(this));
     }
 }

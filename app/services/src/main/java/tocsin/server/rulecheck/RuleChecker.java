@@ -32,10 +32,10 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
         this(target, routing, new LogicCheck(rules, target::types));
     }
 
-    public List<Finding> check(RuleSpec rule) {
+    public List<RuleMistake> check(RuleSpec rule) {
         var data = new LiveData(target::query, List.of());
         var check = new ExpressionCheck(target, data, logic.recorded());
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<RuleMistake>();
         boolean opaque = target instanceof OpaqueTarget;
         Optional<Expr> expr = opaque ? Optional.empty() : Expressions.parse(rule.expression());
         try {
@@ -43,7 +43,7 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
             expr.map(check::check).ifPresent(findings::addAll);
         } catch (QueryException e) {
             findings.add(
-                    Finding.error(
+                    RuleMistake.error(
                             new Cause(
                                     Reason.RULE_FAILED,
                                     "the evaluation fails: " + e.getMessage())));
@@ -71,7 +71,7 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
             String kind,
             Map<String, String> templates,
             Set<String> present,
-            List<Finding> findings) {
+            List<RuleMistake> findings) {
         templates.forEach((name, template) -> {
             for (String label : TemplateLabels.needed(template)) {
                 // Removing a comparison can remove or keep the metric name.
@@ -79,7 +79,7 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
                     Set<String> others = new TreeSet<>(present);
                     others.remove(Labels.METRIC_NAME);
                     findings.add(
-                            Finding.error(
+                            RuleMistake.error(
                                     new Cause(
                                             Reason.TEMPLATE_LABEL_MISSING,
                                             "the %s %s uses the label %s, which the result lacks (it has %s)"
@@ -95,7 +95,7 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
         });
     }
 
-    private Optional<Finding> lost(
+    private Optional<RuleMistake> lost(
             AlertRouting routing, RuleSpec.Alerting rule, List<Labels> series) {
         Predicate<String> templated = name -> rule.labels().getOrDefault(name, "").contains("{{");
         // Without series, only the rule's own labels are known.
@@ -127,7 +127,7 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
         return lost.stream()
                 .findFirst()
                 .map(first ->
-                        new Finding(
+                        new RuleMistake(
                                 all && isForPeople,
                                 new Cause(
                                         first.reason(),

@@ -2,7 +2,7 @@ package tocsin.server.shadow;
 
 import tocsin.labels.Labels;
 import tocsin.notify.Integration;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;
@@ -14,7 +14,8 @@ import java.util.StringJoiner;
 
 /// Finds what keeps Tocsin from sending a notification that Alertmanager sent. Runs on the
 /// pipeline's loop.
-record LocalDiagnosis(AlertPipeline pipeline, Reach reach, GroupNotification copy, Instant now) {
+record LocalDiagnosis(
+        AlertPipeline pipeline, ReceiverGraph reach, GroupNotification copy, Instant now) {
     private static final int MAX_ALERTS = 1_000;
 
     String find() {

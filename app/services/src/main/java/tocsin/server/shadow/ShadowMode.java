@@ -10,13 +10,13 @@ import tocsin.loop.EventLoop;
 import tocsin.net.WebUrl;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
-import tocsin.oncall.Reach;
+import tocsin.notify.SendResult;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.replica.ReplicatedMap;
@@ -46,7 +46,7 @@ public final class ShadowMode implements AutoCloseable {
 
     private final EventLoop loop;
     private final AlertPipeline pipeline;
-    private final Supplier<Reach> reach;
+    private final Supplier<ReceiverGraph> reach;
     private final BiConsumer<LogKey, GroupNotification> sentByAlertmanager;
     private final Consumer<LogKey> needsCopy;
     private final MemberModes modes;
@@ -64,7 +64,7 @@ public final class ShadowMode implements AutoCloseable {
             AlertmanagerClient client,
             EventLoop loop,
             AlertPipeline pipeline,
-            Supplier<Reach> reach,
+            Supplier<ReceiverGraph> reach,
             MemberModes modes,
             ReplicatedMap<String, Observation> observations,
             BiConsumer<LogKey, GroupNotification> sentByAlertmanager,
@@ -119,7 +119,7 @@ public final class ShadowMode implements AutoCloseable {
                     real.sendingTo(
                             new Notifier() {
                                 @Override
-                                public Delivery send(SendRequest request)
+                                public SendResult send(SendRequest request)
                                         throws InterruptedException {
                                     return record(request.notification(), receiver, isReported);
                                 }
@@ -135,18 +135,19 @@ public final class ShadowMode implements AutoCloseable {
 
     /// While Alertmanager is down, neither system pages. The notification then stays in the outbox,
     /// so that it is sent if shadow mode ends.
-    private Delivery record(Notification notification, Receiver receiver, boolean isReported)
+    private SendResult record(Notification notification, Receiver receiver, boolean isReported)
             throws InterruptedException {
         follower.refresh();
         Optional<String> problem = problem();
         if (problem.isPresent()) {
-            return new Delivery.TryLater(Duration.ZERO, Delivery.Reason.OTHER, problem.get());
+            return new SendResult.Retryable(
+                    Duration.ZERO, SendResult.FailureReason.OTHER, problem.get());
         }
         if (isReported) {
             GroupNotification sent = GroupNotification.of(notification);
             Observation observation =
                     Observation.of(false, Instant.now(), sent, diagnose(notification));
-            loop.surely(() -> {
+            loop.executeUnbounded(() -> {
                 log.add(observation);
                 if (mayBeUnsent(notification, observation)) {
                     receiver.integrations()
@@ -163,12 +164,14 @@ public final class ShadowMode implements AutoCloseable {
         }
         if (modes.isStandby()) {
             // A peer joined while this thread was waiting for Alertmanager.
-            return new Delivery.TryLater(
-                    Duration.ZERO, Delivery.Reason.OTHER, "shadow mode: left to a paging member");
+            return new SendResult.Retryable(
+                    Duration.ZERO,
+                    SendResult.FailureReason.OTHER,
+                    "shadow mode: left to a paging member");
         }
         var data = new HashMap<>(notification.receiverData());
         data.put(NotificationLog.ONLY_RECORDED, Instant.now().toString());
-        return new Delivery.Delivered(data, "shadow mode: recorded, not sent");
+        return new SendResult.Delivered(data, "shadow mode: recorded, not sent");
     }
 
     /// An alert that Alertmanager has and routes alike may have been sent before copies began to

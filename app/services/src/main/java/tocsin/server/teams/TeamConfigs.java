@@ -16,8 +16,8 @@ import tocsin.labels.Scope;
 import tocsin.metering.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
-import tocsin.outbox.OutboxTerms;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
@@ -60,7 +60,7 @@ public final class TeamConfigs {
     private final SortedMap<String, CompiledDocument> running = new TreeMap<>();
     private final SortedMap<String, Rejection> rejections = new TreeMap<>();
     private volatile Server server;
-    private Ledger ledger;
+    private TeamAllocations ledger;
     private volatile InForce inForce = new InForce(List.of(), List.of());
     private volatile Runnable listener = () -> {};
 
@@ -70,7 +70,7 @@ public final class TeamConfigs {
             List<RuleGroupSpec> rules,
             Scopes scopes,
             Storages storages,
-            Reach reach,
+            ReceiverGraph reach,
             TeamRoutesReader routes) {
         public Server(AlertmanagerFile.Read routing, List<RuleGroupSpec> rules, Settings settings) {
             this(
@@ -126,7 +126,7 @@ public final class TeamConfigs {
         this.server = server;
         this.syntax = syntax;
         this.clock = clock;
-        this.ledger = new Ledger(server.routing().pipeline(), server.rules());
+        this.ledger = new TeamAllocations(server.routing().pipeline(), server.rules());
     }
 
     /// Adds a source, which the next [#update] reads.
@@ -174,7 +174,7 @@ public final class TeamConfigs {
             // Reading all sources for each of many writes is slow, and a stored group's name is
             // its own, so that is needed only to count.
             if (document.document().kind() != TeamDocument.Kind.RULE_GROUP
-                    || Ledger.isLimited(document, server.scopes())) {
+                    || TeamAllocations.isLimited(document, server.scopes())) {
                 update();
             }
             Optional<String> objection =
@@ -201,7 +201,7 @@ public final class TeamConfigs {
                         each.document().scope().isEmpty()
                                 || each.document().scope().equals(document.scope()))
                 .forEach(each -> working.addAll(reach(each).working()));
-        Reach uploaded = reach(upload);
+        ReceiverGraph uploaded = reach(upload);
         Set<String> known =
                 Optional.ofNullable(running.get(document.id())).stream()
                         .flatMap(TeamConfigs::receivers)
@@ -221,9 +221,9 @@ public final class TeamConfigs {
                                 .formatted(document.id(), String.join(", ", emptied)));
     }
 
-    private static Reach reach(CompiledDocument document) {
+    private static ReceiverGraph reach(CompiledDocument document) {
         return ConfiguredReach.offline(
-                receivers(document).toList(), OutboxTerms.DEFAULT, document.onCall());
+                receivers(document).toList(), DeliveryPolicies.DEFAULT, document.onCall());
     }
 
     private static Stream<Receiver> receivers(CompiledDocument document) {
@@ -254,7 +254,7 @@ public final class TeamConfigs {
                         .removeIf(each ->
                                 each.routing().isEmpty() && !compile(each.document()).isValid());
             }
-            ledger = new Ledger(other.routing().pipeline(), other.rules());
+            ledger = new TeamAllocations(other.routing().pipeline(), other.rules());
             newest.values().removeIf(each -> INHERITING.contains(each.document().kind()));
             running.values().removeIf(document -> ledger.conflict(document).isPresent());
             running.values().forEach(ledger::add);

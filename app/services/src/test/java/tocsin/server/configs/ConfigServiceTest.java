@@ -16,7 +16,7 @@ import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.loop.LoopThread;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.replica.LoneReplication;
 import tocsin.server.configs.ConfigService.Edit;
 import tocsin.server.teams.TeamConfigs;
@@ -81,7 +81,7 @@ class ConfigServiceTest {
                 List.of(),
                 scopes,
                 Storages.NONE,
-                Reach.NONE,
+                ReceiverGraph.NONE,
                 TeamRoutesReader.of(routing)
                         .allowing(new TeamAccess(Set.of(), Set.of(), Set.of("*"))));
     }

@@ -42,7 +42,7 @@ public final class TestSamples {
     }
 
     public List<Value> query(String expression, Instant at) {
-        return switch (engine.instant(expression, at.toEpochMilli(), Engine.Wishes.none())
+        return switch (engine.instant(expression, at.toEpochMilli(), Engine.QueryOptions.none())
                 .value()) {
             case Result.Value.Vector(var vector) ->
                     vector.stream().map(each -> new Value(each.labels(), each.value())).toList();

@@ -12,9 +12,9 @@ import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Step;
-import tocsin.outbox.OutboxTerms;
+import tocsin.outbox.DeliveryPolicies;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.RuleGroupSpec;
@@ -94,10 +94,10 @@ class TeamConfigsTest {
         TeamConfigs configs = start(10);
         TeamConfigs.Server plain = server(SMTP, 10);
         var step = new Step(new Step.ToReceiver("ana"), Duration.ZERO, Optional.empty());
-        Reach reach =
-                Reach.offline(
+        ReceiverGraph reach =
+                ReceiverGraph.offline(
                         Map.of("pager", List.of(), "ana", List.of("email")),
-                        OutboxTerms.DEFAULT,
+                        DeliveryPolicies.DEFAULT,
                         new OnCallConfig(
                                 Optional.empty(),
                                 Map.of("pager", List.of(step)),

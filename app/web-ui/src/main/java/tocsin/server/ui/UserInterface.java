@@ -27,10 +27,10 @@ import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.editor.RuleEditor;
+import tocsin.server.ui.explain.AlertExplanationPage;
 import tocsin.server.ui.explain.ExplainPage;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.NoisePage;
-import tocsin.server.ui.explain.WhyPage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.manual.ManualPages;
@@ -168,7 +168,7 @@ public final class UserInterface {
                 new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
                 new ReplayPage(ports.replaying(), ports.alerting()::now, render),
                 new GraphPage(ports.queries(), ports.alerting()::now, render),
-                new WhyPage(ports.explain(), render),
+                new AlertExplanationPage(ports.explain(), render),
                 new ExplainPage(ports.explain(), matchers, render),
                 new HistoryPage(ports.explain().source(), matchers, render),
                 new NoisePage(ports.explain().source(), render),

@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.metering.CpuShares;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.FloatHistogram;
 
@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /// Enforces a query's series, sample and time limits, and the global sample limit. Samples are
 /// released only when the query ends, which is stricter than Prometheus for deep expressions.
-final class Budget implements AutoCloseable, Patience {
+final class Budget implements AutoCloseable, CancellationCheck {
     /// The work between deadline checks, in samples: well below a millisecond.
     static final int BETWEEN_CHECKS = 50_000;
 

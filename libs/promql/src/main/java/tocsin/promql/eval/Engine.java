@@ -340,13 +340,13 @@ public final class Engine {
     /// @param timeout shorter than the engine's; null for the engine's
     /// @param lookback other than the engine's; null for the engine's
     /// @param view replaces each selected series with one that has the same labels; null for none
-    public record Wishes(
+    public record QueryOptions(
             @Nullable Duration timeout,
             @Nullable Duration lookback,
             Cancellation cancellation,
             @Nullable UnaryOperator<SeriesSource.Series> view) {
         /// Options for a query that reads series as they are stored.
-        public Wishes(
+        public QueryOptions(
                 @Nullable Duration timeout,
                 @Nullable Duration lookback,
                 Cancellation cancellation) {
@@ -354,13 +354,13 @@ public final class Engine {
         }
 
         /// Returns a copy that reads series through a view.
-        public Wishes withView(UnaryOperator<SeriesSource.Series> other) {
-            return new Wishes(timeout, lookback, cancellation, other);
+        public QueryOptions withView(UnaryOperator<SeriesSource.Series> other) {
+            return new QueryOptions(timeout, lookback, cancellation, other);
         }
 
         /// None.
-        public static Wishes none() {
-            return new Wishes(null, null, new Cancellation());
+        public static QueryOptions none() {
+            return new QueryOptions(null, null, new Cancellation());
         }
     }
 
@@ -368,9 +368,9 @@ public final class Engine {
     ///
     /// @throws tocsin.promql.parse.ParseException if it is malformed
     /// @throws QueryException if evaluation fails
-    public Result instant(String query, long atMillis, Wishes wishes) {
+    public Result instant(String query, long atMillis, QueryOptions queryOptions) {
         try (Prepared prepared = prepare(query)) {
-            return prepared.instant(atMillis, wishes);
+            return prepared.instant(atMillis, queryOptions);
         }
     }
 
@@ -379,9 +379,13 @@ public final class Engine {
     /// @throws tocsin.promql.parse.ParseException if it is malformed
     /// @throws QueryException if evaluation fails
     public Result range(
-            String query, long startMillis, long endMillis, long stepMillis, Wishes wishes) {
+            String query,
+            long startMillis,
+            long endMillis,
+            long stepMillis,
+            QueryOptions queryOptions) {
         try (Prepared prepared = prepare(query)) {
-            return prepared.range(startMillis, endMillis, stepMillis, wishes);
+            return prepared.range(startMillis, endMillis, stepMillis, queryOptions);
         }
     }
 
@@ -437,38 +441,39 @@ public final class Engine {
         Result.Value of(Plan plan, Run run);
     }
 
-    Result instant(Prepared prepared, long atMillis, Wishes wishes) {
-        return evaluate(prepared, QueryRange.instant(atMillis), wishes, Plan::instant);
+    Result instant(Prepared prepared, long atMillis, QueryOptions queryOptions) {
+        return evaluate(prepared, QueryRange.instant(atMillis), queryOptions, Plan::instant);
     }
 
-    Result range(Prepared prepared, QueryRange asked, Wishes wishes) {
+    Result range(Prepared prepared, QueryRange asked, QueryOptions queryOptions) {
         ValueType type = prepared.expr().type();
         if (type != ValueType.SCALAR && type != ValueType.VECTOR) {
             throw ParseException.inRange(type);
         }
-        return evaluate(prepared, asked, wishes, Plan::range);
+        return evaluate(prepared, asked, queryOptions, Plan::range);
     }
 
     private Result evaluate(
-            Prepared prepared, QueryRange time, Wishes wishes, Evaluation evaluation) {
-        Duration timeout = wishes.timeout();
+            Prepared prepared, QueryRange time, QueryOptions queryOptions, Evaluation evaluation) {
+        Duration timeout = queryOptions.timeout();
         Limits own = timeout == null ? limits : limits.within(timeout);
         long asked = System.nanoTime();
         long deadline = asked + own.timeout().toNanos();
         metrics.began();
         try {
-            slots.take(deadline, wishes.cancellation());
+            slots.take(deadline, queryOptions.cancellation());
             long began = System.nanoTime();
             long all = limits.maxSamplesOfAll();
             Supplier<Result> query =
                     () -> {
                         try (var budget =
-                                new Budget(own, samples, all, deadline, wishes.cancellation())) {
-                            return evaluate(prepared, time, wishes, budget, evaluation);
+                                new Budget(
+                                        own, samples, all, deadline, queryOptions.cancellation())) {
+                            return evaluate(prepared, time, queryOptions, budget, evaluation);
                         }
                     };
             try {
-                Result result = retries.run(query, deadline, wishes.cancellation());
+                Result result = retries.run(query, deadline, queryOptions.cancellation());
                 metrics.evaluated(began - asked, System.nanoTime() - began, result.stats());
                 return result;
             } finally {
@@ -521,15 +526,15 @@ public final class Engine {
     private Result evaluate(
             Prepared prepared,
             QueryRange time,
-            Wishes wishes,
+            QueryOptions queryOptions,
             Budget budget,
             Evaluation evaluation) {
         budget.check();
         budget.room(1, time.steps().steps());
         var notes = new Annotations(prepared.text());
-        Duration lookback = wishes.lookback();
+        Duration lookback = queryOptions.lookback();
         long millis = (lookback == null ? options.lookback() : lookback).toMillis();
-        var run = new Run(time, millis, budget, notes, wishes.view());
+        var run = new Run(time, millis, budget, notes, queryOptions.view());
         Labels constant;
         try {
             constant = constantLabels(time.end()).all();

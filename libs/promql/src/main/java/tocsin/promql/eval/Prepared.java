@@ -52,19 +52,21 @@ public final class Prepared implements AutoCloseable {
     /// Evaluates at an instant.
     ///
     /// @throws QueryException if evaluation fails
-    public Result instant(long atMillis, Engine.Wishes wishes) {
-        return engine.instant(this, atMillis, wishes);
+    public Result instant(long atMillis, Engine.QueryOptions queryOptions) {
+        return engine.instant(this, atMillis, queryOptions);
     }
 
     /// Evaluates a range, including both ends.
     ///
     /// @throws QueryException if evaluation fails
-    public Result range(long startMillis, long endMillis, long stepMillis, Engine.Wishes wishes) {
+    public Result range(
+            long startMillis, long endMillis, long stepMillis, Engine.QueryOptions queryOptions) {
         if (stepMillis <= 0 || endMillis < startMillis) {
             throw new QueryException(
                     "a range query needs a positive step and an end that is not before its start");
         }
-        return engine.range(this, QueryRange.range(startMillis, endMillis, stepMillis), wishes);
+        return engine.range(
+                this, QueryRange.range(startMillis, endMillis, stepMillis), queryOptions);
     }
 
     /// Lends the plan to one evaluation.

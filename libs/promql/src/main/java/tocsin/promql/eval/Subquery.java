@@ -34,7 +34,7 @@ final class Subquery implements RangeNode {
             Expr.Subquery subquery, VectorNode inner, LongSupplier defaultStep, PlanCaches caches) {
         this.caches = caches;
         this.memory = caches.lease();
-        this.reach = Reach.of(subquery.inner());
+        this.reach = QueryLookback.of(subquery.inner());
         this.subquery = subquery;
         this.inner = inner;
         this.defaultStep = defaultStep;

@@ -64,14 +64,15 @@ public interface SeriesSource {
         /// **The same `Selection` instance** is returned until a matching series is added or
         /// dropped, so callers may cache by identity.
         ///
-        /// @param patience may cancel the call by throwing, which does not affect later calls
+        /// @param cancellationCheck may cancel the call by throwing, which does not affect later
+        ///   calls
         /// @throws SourceException if the storage fails; a failure is never an empty result
-        Selection select(long fromExclusive, long toInclusive, Patience patience)
+        Selection select(long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                 throws SourceException;
 
         /// Selects without cancellation.
         default Selection select(long fromExclusive, long toInclusive) throws SourceException {
-            return select(fromExclusive, toInclusive, Patience.ENDLESS);
+            return select(fromExclusive, toInclusive, CancellationCheck.ENDLESS);
         }
 
         /// Whether samples have moved since the last selection was made, so that reading its series

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.eval.QueryException;
@@ -169,13 +169,13 @@ final class DebianIT {
         String ours = query.replace("holt_winters", "double_exponential_smoothing");
         if (random.nextBoolean()) {
             return List.of(
-                    answer(() -> engine.instant(ours, at, Wishes.none())),
+                    answer(() -> engine.instant(ours, at, QueryOptions.none())),
                     debian.instant(theirs, at));
         }
         long step = 5_000L * random.nextInt(1, 20);
         long end = at + 20 * step;
         return List.of(
-                answer(() -> engine.range(ours, at, end, step, Wishes.none())),
+                answer(() -> engine.range(ours, at, end, step, QueryOptions.none())),
                 debian.range(theirs, at, end, step));
     }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
 import tocsin.promql.ast.Expr;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.QueryException.Kind;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
@@ -55,7 +55,7 @@ final class CancellationTest {
     private long checks(String query) {
         var checks = new AtomicLong();
         var counting = new Cancellation(() -> checks.incrementAndGet() < 0);
-        engine.range(query, 0, END, STEP, new Wishes(null, null, counting));
+        engine.range(query, 0, END, STEP, new QueryOptions(null, null, counting));
         return checks.get();
     }
 
@@ -167,7 +167,7 @@ final class CancellationTest {
     }
 
     private static Result run(Prepared prepared, Cancellation cancellation) {
-        return prepared.range(0, END, STEP, new Wishes(null, null, cancellation));
+        return prepared.range(0, END, STEP, new QueryOptions(null, null, cancellation));
     }
 
     @Test

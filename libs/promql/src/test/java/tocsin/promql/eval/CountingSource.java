@@ -2,7 +2,7 @@ package tocsin.promql.eval;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
@@ -54,9 +54,10 @@ public final class CountingSource implements SeriesSource {
             private Selection counted = Selection.EMPTY;
 
             @Override
-            public Selection select(long fromExclusive, long toInclusive, Patience patience)
+            public Selection select(
+                    long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
                     throws SourceException {
-                Selection found = selector.select(fromExclusive, toInclusive, patience);
+                Selection found = selector.select(fromExclusive, toInclusive, cancellationCheck);
                 if (!found.equals(seen)) {
                     seen = found;
                     List<Series> series =

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 
 import java.time.Duration;
 import java.util.List;
@@ -35,7 +35,7 @@ final class EngineTest {
     }
 
     private String ask(String query) {
-        return text(engine.instant(query, 600_000, Wishes.none()).value());
+        return text(engine.instant(query, 600_000, QueryOptions.none()).value());
     }
 
     private static String text(Result.Value value) {
@@ -70,7 +70,7 @@ final class EngineTest {
         var metrics = new EngineMetrics(new PrometheusRegistry());
         var all = new Engine(source, EngineOptions.SCRIPTS, Engine.Limits.SERVER, metrics);
         var query = "sum(hits_total @ end()) + 1e6 * end() + 1e10 * range()";
-        Result result = all.range(query, 60_000, 590_000, 60_000, Wishes.none());
+        Result result = all.range(query, 60_000, 590_000, 60_000, QueryOptions.none());
         var points = ((Result.Value.Matrix) result.value()).series().getFirst().points();
         assertThat(points).hasSize(9);
         assertThat(points.value(0)).isEqualTo(39 * 45 + 590e6 + 530e10);
@@ -78,7 +78,7 @@ final class EngineTest {
 
     @Test
     void rangesGiveOneSampleForEachStep() {
-        Result result = engine.range("hits_total > 300", 0, 600_000, 60_000, Wishes.none());
+        Result result = engine.range("hits_total > 300", 0, 600_000, 60_000, QueryOptions.none());
         assertThat(text(result.value()))
                 .isEqualTo(
                         "{__name__=\"hits_total\", job=\"api\"} 8;"
@@ -88,11 +88,11 @@ final class EngineTest {
     @Test
     void aPreparedQuerySeesSeriesThatComeAndGo() {
         try (Prepared prepared = engine.prepare("count by (job) (hits_total) or absent(nothing)")) {
-            assertThat(text(prepared.instant(600_000, Wishes.none()).value()))
+            assertThat(text(prepared.instant(600_000, QueryOptions.none()).value()))
                     .isEqualTo("{job=\"api\"} 1.0; {job=\"web\"} 1.0; {} 1.0");
             source.add(Labels.of("__name__", "hits_total", "job", "new"), 600_000, 1);
             source.drop(Labels.of("__name__", "hits_total", "job", "api"));
-            assertThat(text(prepared.instant(600_000, Wishes.none()).value()))
+            assertThat(text(prepared.instant(600_000, QueryOptions.none()).value()))
                     .isEqualTo("{job=\"new\"} 1.0; {job=\"web\"} 1.0; {} 1.0");
         }
     }
@@ -100,12 +100,12 @@ final class EngineTest {
     @Test
     void aQueryOverTheSampleLimitFails() {
         Engine small = engine(new Engine.Limits(10_000, 50, 1_000, Duration.ofMinutes(1), 1, 1));
-        assertThatThrownBy(() -> small.range("hits_total", 0, 600_000, 15_000, Wishes.none()))
+        assertThatThrownBy(() -> small.range("hits_total", 0, 600_000, 15_000, QueryOptions.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessage(
                         "query processing would load too many samples into memory in query"
                                 + " execution");
-        assertThat(text(small.instant("sum(hits_total)", 600_000, Wishes.none()).value()))
+        assertThat(text(small.instant("sum(hits_total)", 600_000, QueryOptions.none()).value()))
                 .isEqualTo("{} 1800.0");
     }
 
@@ -113,11 +113,12 @@ final class EngineTest {
     void aQueryOverTheGlobalLimitFails() {
         Engine small = engine(new Engine.Limits(10_000, 1_000, 50, Duration.ofMinutes(1), 1, 1));
         for (int i = 0; i < 3; i++) {
-            assertThatThrownBy(() -> small.range("hits_total", 0, 600_000, 15_000, Wishes.none()))
+            assertThatThrownBy(() ->
+                            small.range("hits_total", 0, 600_000, 15_000, QueryOptions.none()))
                     .isInstanceOf(QueryException.class)
                     .hasMessageContaining("would load too many samples");
         }
-        assertThat(small.instant("hits_total", 600_000, Wishes.none()).warnings()).isEmpty();
+        assertThat(small.instant("hits_total", 600_000, QueryOptions.none()).warnings()).isEmpty();
     }
 
     @Test
@@ -125,7 +126,8 @@ final class EngineTest {
         var cancellation = new Cancellation();
         cancellation.cancel();
         assertThatThrownBy(() ->
-                        engine.instant("hits_total", 600_000, new Wishes(null, null, cancellation)))
+                        engine.instant(
+                                "hits_total", 600_000, new QueryOptions(null, null, cancellation)))
                 .isInstanceOfSatisfying(
                         QueryException.class,
                         e -> assertThat(e.kind()).isEqualTo(QueryException.Kind.CANCELED));
@@ -137,7 +139,7 @@ final class EngineTest {
                         engine.instant(
                                 "hits_total",
                                 600_000,
-                                new Wishes(Duration.ofNanos(1), null, new Cancellation())))
+                                new QueryOptions(Duration.ofNanos(1), null, new Cancellation())))
                 .isInstanceOfSatisfying(
                         QueryException.class,
                         e -> assertThat(e.kind()).isEqualTo(QueryException.Kind.TIMEOUT));
@@ -147,7 +149,7 @@ final class EngineTest {
     void annotationsHavePositions() {
         source.add(Labels.of("__name__", "heat", "room", "a"), 590_000, 1);
         source.add(Labels.of("__name__", "heat", "room", "a"), 600_000, 2);
-        Result result = engine.instant("1 + rate(heat[1m])", 600_000, Wishes.none());
+        Result result = engine.instant("1 + rate(heat[1m])", 600_000, QueryOptions.none());
         assertThat(result.infos())
                 .isEqualTo(
                         List.of(

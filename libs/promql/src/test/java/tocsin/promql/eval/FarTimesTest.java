@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 
 /// Extreme times, steps and durations.
 final class FarTimesTest {
@@ -33,7 +33,7 @@ final class FarTimesTest {
     }
 
     private int count(String query, long at) {
-        return ((Result.Value.Vector) engine.instant(query, at, Wishes.none()).value())
+        return ((Result.Value.Vector) engine.instant(query, at, QueryOptions.none()).value())
                 .samples()
                 .size();
     }
@@ -41,7 +41,7 @@ final class FarTimesTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 60_000, 8_000_000_000L})
     void allOfTimeHasTooManySteps(long step) {
-        assertThatThrownBy(() -> engine.range("1", -ALL_TIME, ALL_TIME, step, Wishes.none()))
+        assertThatThrownBy(() -> engine.range("1", -ALL_TIME, ALL_TIME, step, QueryOptions.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("too many samples");
     }
@@ -49,7 +49,7 @@ final class FarTimesTest {
     @Test
     void theWidestRangeWorksWithLargeSteps() {
         long step = 9_000_000_000_000L;
-        Result result = engine.range("time()", -ALL_TIME, ALL_TIME, step, Wishes.none());
+        Result result = engine.range("time()", -ALL_TIME, ALL_TIME, step, QueryOptions.none());
         var times = ((Result.Value.Matrix) result.value()).series().getFirst().points();
         assertThat(times).hasSize(2_001_600);
         assertThat(times.timestampMillis(0)).isEqualTo(-ALL_TIME);
@@ -83,7 +83,7 @@ final class FarTimesTest {
     @ParameterizedTest
     @ValueSource(longs = {Long.MIN_VALUE, Long.MAX_VALUE})
     void timesThatCouldOverflowAreRejected(long at) {
-        assertThatThrownBy(() -> engine.instant("m", at, Wishes.none()))
+        assertThatThrownBy(() -> engine.instant("m", at, QueryOptions.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessage("time " + at + " ms is out of range");
     }

@@ -15,7 +15,7 @@ import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.MemorySource;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -57,10 +57,10 @@ final class LimitsTest {
     @Test
     void aQueryMayNotSelectTooManySeries() {
         Engine small = engine(limits(SERIES - 1, 1_000_000));
-        assertThatThrownBy(() -> small.instant("sum(m)", END, Wishes.none()))
+        assertThatThrownBy(() -> small.instant("sum(m)", END, QueryOptions.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessage("query selects 300 series or more, and may select 299");
-        assertThat(small.instant("sum(m{g=\"1\"})", END, Wishes.none()).warnings()).isEmpty();
+        assertThat(small.instant("sum(m{g=\"1\"})", END, QueryOptions.none()).warnings()).isEmpty();
     }
 
     private static Engine.Limits limits(long series, long samples) {
@@ -137,17 +137,17 @@ final class LimitsTest {
         }
     }
 
-    private static Wishes none() {
-        return Wishes.none();
+    private static QueryOptions none() {
+        return QueryOptions.none();
     }
 
     @Test
     void pendingResponsesCountAgainstTheBudget() {
         Engine engine =
                 engine(new Engine.Limits(1_000, 50_000, 50_000, Duration.ofSeconds(1), 1, 1));
-        var value = engine.range("m", END - 1_485_000, END, 15_000, Wishes.none()).value();
+        var value = engine.range("m", END - 1_485_000, END, 15_000, QueryOptions.none()).value();
         assertThat(engine.hasRoomToWrite(value)).isFalse(); // more than half of all
-        var small = engine.instant("sum(m)", END, Wishes.none()).value();
+        var small = engine.instant("sum(m)", END, QueryOptions.none()).value();
         try (Engine.Holding _ = engine.holding(value)) {
             assertThat(engine.hasRoomToWrite(small)).isTrue();
             assertThatThrownBy(() -> engine.range("m", END - 1_485_000, END, 15_000, none()))
@@ -169,7 +169,7 @@ final class LimitsTest {
             })
     void limitsAreCheckedBeforeAllocation(String query) {
         Engine small = engine(limits(1_000_000, 250_000));
-        assertThatThrownBy(() -> small.range(query, 0, END, 15_000, Wishes.none()))
+        assertThatThrownBy(() -> small.range(query, 0, END, 15_000, QueryOptions.none()))
                 .isInstanceOf(QueryException.class)
                 .hasMessageContaining("too many samples");
     }
@@ -199,8 +199,8 @@ final class LimitsTest {
                 cancellation.cancel();
             }
         });
-        var wishes = new Wishes(null, null, cancellation);
-        assertThatThrownBy(() -> engine.range(query, 0, END, 15_000, wishes))
+        var queryOptions = new QueryOptions(null, null, cancellation);
+        assertThatThrownBy(() -> engine.range(query, 0, END, 15_000, queryOptions))
                 .isInstanceOfSatisfying(
                         QueryException.class,
                         e -> assertThat(e.kind()).isEqualTo(QueryException.Kind.CANCELED));
@@ -222,14 +222,16 @@ final class LimitsTest {
             }
         });
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Result> slow = threads.submit(() -> users.instant("m", END, Wishes.none()));
+            Future<Result> slow =
+                    threads.submit(() -> users.instant("m", END, QueryOptions.none()));
             entered.await();
-            assertThat(rules.instant("vector(1)", END, Wishes.none()).warnings()).isEmpty();
+            assertThat(rules.instant("vector(1)", END, QueryOptions.none()).warnings()).isEmpty();
             assertThatThrownBy(() ->
                             users.instant(
                                     "vector(1)",
                                     END,
-                                    new Wishes(Duration.ofMillis(1), null, new Cancellation())))
+                                    new QueryOptions(
+                                            Duration.ofMillis(1), null, new Cancellation())))
                     .isInstanceOfSatisfying(
                             QueryException.class,
                             e -> assertThat(e.kind()).isEqualTo(QueryException.Kind.TIMEOUT));

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 
 import java.time.Duration;
 
@@ -36,7 +36,7 @@ final class LongLabelsTest {
         for (int i = 0; i < times; i++) {
             query = call.formatted(query);
         }
-        Result result = engine.instant(query, 0, Wishes.none());
+        Result result = engine.instant(query, 0, QueryOptions.none());
         return ((Result.Value.Vector) result.value()).samples().getFirst().labels();
     }
 

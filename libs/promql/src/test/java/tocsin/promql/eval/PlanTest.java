@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import tocsin.labels.Labels;
 import tocsin.promql.MemorySource;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.notation.HistogramNotation;
 import tocsin.promql.random.RandomQueries;
 import tocsin.promql.random.RandomQueries.Dialect;
@@ -108,10 +108,11 @@ final class PlanTest {
                 series.fill(source, START + i * STEP, 1, true);
                 long at = START + i * STEP + 6_000;
                 for (Prepared each : prepared) {
-                    assertThat(answer(() -> each.instant(at, Wishes.none())))
+                    assertThat(answer(() -> each.instant(at, QueryOptions.none())))
                             .as("seed %d, %s at %d", seed, each.text(), at)
                             .isEqualTo(
-                                    answer(() -> engine.instant(each.text(), at, Wishes.none())));
+                                    answer(() ->
+                                            engine.instant(each.text(), at, QueryOptions.none())));
                 }
             }
             prepared.forEach(Prepared::close);
@@ -155,7 +156,7 @@ final class PlanTest {
         for (int i = 0; i < grid.steps(); i++) {
             long at = grid.at(i);
             try {
-                rows(engine.instant(query, at, Wishes.none()))
+                rows(engine.instant(query, at, QueryOptions.none()))
                         .forEach((labels, value) ->
                                 stepwise.merge(labels, at + "=" + value + " ", String::concat));
             } catch (QueryException e) {
@@ -164,7 +165,7 @@ final class PlanTest {
         }
         Map<Labels, String> range;
         try {
-            range = rows(engine.range(query, grid.start(), grid.end(), step, Wishes.none()));
+            range = rows(engine.range(query, grid.start(), grid.end(), step, QueryOptions.none()));
         } catch (QueryException e) {
             // Rows of one name that never meet are no error at an instant, but are in a range.
             boolean strict = String.valueOf(e.getMessage()).contains("same labelset");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.eval.Result.Value;
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.SampleBuffer;
 
@@ -73,7 +73,9 @@ class SharingTest {
 
     private static void evaluate(long time, Prepared... rules) {
         for (Prepared rule : rules) {
-            assertThat(((Value.Vector) rule.instant(time, Engine.Wishes.none()).value()).samples())
+            assertThat(
+                            ((Value.Vector) rule.instant(time, Engine.QueryOptions.none()).value())
+                                    .samples())
                     .singleElement()
                     .satisfies(sample -> assertThat(sample.value()).isEqualTo((double) time));
         }
@@ -92,7 +94,8 @@ class SharingTest {
         }
 
         @Override
-        public Selection select(long fromExclusive, long toInclusive, Patience patience) {
+        public Selection select(
+                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck) {
             return new Selection(List.of(this), List.of());
         }
 

@@ -97,7 +97,7 @@ final class ScriptRun {
     private @Nullable String instant(String query, long at, long meant, Expectation expected) {
         Result result;
         try {
-            result = engine.instant(query, at, Engine.Wishes.none());
+            result = engine.instant(query, at, Engine.QueryOptions.none());
         } catch (QueryException | ParseException e) {
             return ofFailure(String.valueOf(e.getMessage()), expected);
         }
@@ -122,7 +122,9 @@ final class ScriptRun {
     private @Nullable String asRange(String query, long at, Expectation expected) {
         Result result;
         try {
-            result = engine.range(query, at - 60_000, at + 60_000, 60_000, Engine.Wishes.none());
+            result =
+                    engine.range(
+                            query, at - 60_000, at + 60_000, 60_000, Engine.QueryOptions.none());
         } catch (QueryException | ParseException e) {
             return "as a range: " + e.getMessage();
         }
@@ -156,7 +158,7 @@ final class ScriptRun {
                             eval.start(),
                             range.end(),
                             range.step(),
-                            Engine.Wishes.none());
+                            Engine.QueryOptions.none());
         } catch (QueryException | ParseException e) {
             return ofFailure(String.valueOf(e.getMessage()), expected);
         }

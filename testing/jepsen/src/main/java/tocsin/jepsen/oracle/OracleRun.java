@@ -42,15 +42,15 @@ record OracleRun(
         Evidence evidence;
         try (var testbed = new Testbed()) {
             var script = new Script(timing.step(), seed);
-            Testbed.Parts parts = testbed.start(this, script, oracleDelay());
+            Testbed.Dependencies dependencies = testbed.start(this, script, oracleDelay());
             // Ranges over recorded series need two results from both programs.
             Instant start = nextStep(Instant.now().plus(timing.step()));
             script.startAt(start);
-            List<Disturbance> injected = injectFaults(parts, start);
+            List<Disturbance> injected = injectFaults(dependencies, start);
             Instant end = end(start, injected);
-            pauseUntil(end.plus(parts.reference().delay()).plusSeconds(2));
-            files.write(parts.balancer().writes());
-            evidence = collect(parts, start, end, injected);
+            pauseUntil(end.plus(dependencies.reference().delay()).plusSeconds(2));
+            files.write(dependencies.balancer().writes());
+            evidence = collect(dependencies, start, end, injected);
         }
         files.write(evidence);
         Verdict verdict = OracleChecker.check(evidence);
@@ -83,10 +83,15 @@ record OracleRun(
         return nextStep(Collections.max(ends));
     }
 
-    private List<Disturbance> injectFaults(Testbed.Parts parts, Instant start) throws IOException {
+    private List<Disturbance> injectFaults(Testbed.Dependencies dependencies, Instant start)
+            throws IOException {
         var random = new Random(seed + 1);
         var injector =
-                new SampleFaults(parts.cluster(), parts.balancer(), parts.replicas(), random);
+                new SampleFaults(
+                        dependencies.cluster(),
+                        dependencies.balancer(),
+                        dependencies.replicas(),
+                        random);
         var injected = new ArrayList<Disturbance>();
         var round = new ArrayList<>(faults);
         Instant lastHeal = start.plus(length).minus(timing.recovery());
@@ -98,7 +103,7 @@ record OracleRun(
                     // Timers are those of the complete samples only once the senders have caught
                     // up.
                     if (!new Disturbances(injected, timing).lackedSamples(Instant.now())) {
-                        parts.monitor().readTimers();
+                        dependencies.monitor().readTimers();
                     }
                     injected.add(inject(fault, injector));
                 }
@@ -126,30 +131,33 @@ record OracleRun(
     }
 
     private Evidence collect(
-            Testbed.Parts parts, Instant start, Instant end, List<Disturbance> injected) {
-        parts.monitor().readTimers();
+            Testbed.Dependencies dependencies,
+            Instant start,
+            Instant end,
+            List<Disturbance> injected) {
+        dependencies.monitor().readTimers();
         var stored = new TreeMap<String, Series>();
-        for (Member member : parts.cluster().members()) {
+        for (Member member : dependencies.cluster().members()) {
             var queries = new Queries(member::uri, Duration.ZERO);
             stored.put(member.name(), queries.series(start, end, timing.step()));
         }
-        var oracle = new Queries(parts.reference()::uri, parts.reference().delay());
-        var errors = new ArrayList<>(parts.reference().errors());
+        var oracle = new Queries(dependencies.reference()::uri, dependencies.reference().delay());
+        var errors = new ArrayList<>(dependencies.reference().errors());
         oracle.irregularGroups(start, end, new Phases(timing.step()))
                 .forEach(problem -> errors.add("the oracle's " + problem));
         var disturbances = new ArrayList<>(injected);
-        List<LoadBalancer.Write> writes = parts.balancer().writes();
+        List<LoadBalancer.Write> writes = dependencies.balancer().writes();
         disturbances.addAll(lags(writes, SampleFault.SENDER_LAG));
         disturbances.addAll(lags(writes, SampleFault.SITE_LAG));
         return new Evidence(
                 timing,
                 end,
                 oracle.incidents(start, end, timing.step()),
-                notifications(parts.sink()),
+                notifications(dependencies.sink()),
                 disturbances,
-                parts.monitor().settle(),
-                parts.monitor().timers(),
-                parts.monitor().rewinds(),
+                dependencies.monitor().settle(),
+                dependencies.monitor().timers(),
+                dependencies.monitor().rewinds(),
                 oracle.series(start, end, timing.step()),
                 stored,
                 errors);

@@ -29,7 +29,7 @@ final class Testbed implements AutoCloseable {
     private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
     private final Cleanup cleanup = new Cleanup(this::stop);
 
-    record Parts(
+    record Dependencies(
             Cluster cluster,
             WebhookSink sink,
             Reference reference,
@@ -38,7 +38,7 @@ final class Testbed implements AutoCloseable {
             Monitor monitor) {}
 
     /// Starts everything, and returns when every member evaluates the rules.
-    Parts start(OracleRun run, Script script, Duration oracleDelay) throws IOException {
+    Dependencies start(OracleRun run, Script script, Duration oracleDelay) throws IOException {
         Path folder = run.folder();
         Duration step = run.timing().step();
         Site site = site(run);
@@ -75,7 +75,7 @@ final class Testbed implements AutoCloseable {
         var monitor = new Monitor(cluster.members());
         closers.push(monitor::close);
         loadRules(cluster, rules, run.timing());
-        return new Parts(cluster, sink, reference, balancer, replicas, monitor);
+        return new Dependencies(cluster, sink, reference, balancer, replicas, monitor);
     }
 
     private Site site(OracleRun run) {

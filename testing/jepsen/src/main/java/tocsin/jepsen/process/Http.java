@@ -96,9 +96,9 @@ public final class Http {
 
     private static Answer send(HttpRequest.Builder request, Duration timeout) {
         try {
-            HttpResponse<String> answer =
+            HttpResponse<String> response =
                     CLIENT.send(request.timeout(timeout).build(), BodyHandlers.ofString());
-            return new Answer(answer.statusCode(), answer.body());
+            return new Answer(response.statusCode(), response.body());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {

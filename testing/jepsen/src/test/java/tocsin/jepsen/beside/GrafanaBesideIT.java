@@ -151,11 +151,12 @@ class GrafanaBesideIT {
         }
     }
 
-    private static String shown(HttpResponse<byte[]> answer) {
-        JsonNode json = Http.parse(new String(answer.body(), StandardCharsets.UTF_8));
+    private static String shown(HttpResponse<byte[]> response) {
+        JsonNode json = Http.parse(new String(response.body(), StandardCharsets.UTF_8));
         // Error messages differ between versions.
-        JsonNode compared = answer.statusCode() == 200 ? json.path("data") : json.path("errorType");
-        return answer.statusCode() + " " + json.path("status") + " " + sorted(compared);
+        JsonNode compared =
+                response.statusCode() == 200 ? json.path("data") : json.path("errorType");
+        return response.statusCode() + " " + json.path("status") + " " + sorted(compared);
     }
 
     /// Versions write the fields of metadata in different orders.

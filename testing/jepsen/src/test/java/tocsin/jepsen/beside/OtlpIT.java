@@ -80,8 +80,8 @@ class OtlpIT {
                 BodyHandlers.ofByteArray());
     }
 
-    private static String text(HttpResponse<byte[]> answer) {
-        return answer.statusCode() + " " + new String(answer.body(), StandardCharsets.UTF_8);
+    private static String text(HttpResponse<byte[]> response) {
+        return response.statusCode() + " " + new String(response.body(), StandardCharsets.UTF_8);
     }
 
     private static ProtoOut out() {
@@ -122,8 +122,8 @@ class OtlpIT {
 
     private String query(String query, long at) {
         String text = URLEncoder.encode(query, StandardCharsets.UTF_8);
-        var answer = Http.get(uri("/api/v1/query?query=" + text + "&time=" + at / 1000.0));
-        return answer.required().json().at("/data/result").toString();
+        var response = Http.get(uri("/api/v1/query?query=" + text + "&time=" + at / 1000.0));
+        return response.required().json().at("/data/result").toString();
     }
 
     @Test
@@ -136,8 +136,8 @@ class OtlpIT {
                     () -> !query("up", System.currentTimeMillis()).equals("[]"));
             long past = NOW - Duration.ofHours(3).toMillis();
             byte[] request = request(counter("net.in", 2, past, 3), counter("d", 0, past, 1));
-            var answer = post(gzip(request), PROTOBUF, "gzip");
-            assertThat(text(answer)).startsWith("200 ").contains("metric \"d\": no temporality");
+            var response = post(gzip(request), PROTOBUF, "gzip");
+            assertThat(text(response)).startsWith("200 ").contains("metric \"d\": no temporality");
             assertThat(post(request(counter("net.in", 2, NOW, 5)), PROTOBUF, "").body()).isEmpty();
 
             assertThat(query("net_in_bytes_total", past))

@@ -2,8 +2,8 @@ package tocsin.server.cli.config;
 
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Place;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.IntegrationId;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
@@ -30,7 +30,7 @@ final class AlarmForecast {
             List.of(Labels.of(Labels.ALERT_NAME, "Watchdog", AlarmLabels.SEVERITY, "none"));
 
     private final RouteFacts routes;
-    private final Reach reach;
+    private final ReceiverGraph reach;
     private final ProblemSettings settings;
     private final Optional<String> teamLabel;
     private final SharedEndpoints endpoints;
@@ -114,7 +114,7 @@ final class AlarmForecast {
     }
 
     private boolean breaksLastResort(String receiver) {
-        Set<Place> broken = endpoints.breakingWith(Audience.places(reach, receiver));
+        Set<IntegrationId> broken = endpoints.breakingWith(Audience.places(reach, receiver));
         return settings.lastResort()
                 .filter(other -> !other.equals(receiver) && !reach.discards(other))
                 .filter(other -> !new Audience(reach, broken, Set.of()).works(other))
@@ -125,14 +125,14 @@ final class AlarmForecast {
         return settings.allows(kind.alarm().orElseThrow());
     }
 
-    private AlarmRouter router(Set<Place> broken, Set<String> exhausted) {
+    private AlarmRouter router(Set<IntegrationId> broken, Set<String> exhausted) {
         return new AlarmRouter(
                 routes, new Audience(reach, broken, exhausted), settings, teamLabel, WATCHDOGS);
     }
 
     /// A receiver without integrations breaks when all its steps do.
     private Result ifBroken(String receiver, Labels lost) {
-        List<Place> places = Audience.places(reach, receiver);
+        List<IntegrationId> places = Audience.places(reach, receiver);
         ProblemKind kind =
                 places.isEmpty() ? ProblemKind.PAGING_FAILED : ProblemKind.RECEIVER_FAILING;
         Labels subject = Labels.of("receiver", receiver);
@@ -143,7 +143,7 @@ final class AlarmForecast {
                 new Problem(kind, subject, Problem.State.FIRING, "", "")
                         .losing(Stream.of(lost))
                         .ownedBy(reach.scopeOf(receiver));
-        Set<Place> broken = endpoints.breakingWith(places);
+        Set<IntegrationId> broken = endpoints.breakingWith(places);
         AlarmRouter router = router(broken, places.isEmpty() ? Set.of(receiver) : Set.of());
         List<Labels> alarms = router.choose(problem, AlarmLabels.of(kind, problem.subject()));
         var hearing = new TreeSet<String>();

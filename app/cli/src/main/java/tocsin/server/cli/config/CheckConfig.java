@@ -17,8 +17,8 @@ import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
+import tocsin.server.files.FileWarnings;
 import tocsin.server.files.JoinedFiles;
-import tocsin.server.files.Verdict;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
@@ -239,7 +239,7 @@ public final class CheckConfig implements Callable<Integer> {
         var warnings = new ArrayList<String>();
         try {
             WebConfig config = LoadedWebConfig.load(file, warnings::add).config();
-            Verdict.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
+            FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
         } catch (IllegalArgumentException e) {
             return failed(file, String.valueOf(e.getMessage()));
         }
@@ -258,8 +258,8 @@ public final class CheckConfig implements Callable<Integer> {
                 || failed(file, warnings.size() + " warning(s), and --strict is set");
     }
 
-    private boolean failed(Path file, String why) {
-        globals.streams().out().print("Checking '" + file + "'  FAILED: " + why + "\n\n");
+    private boolean failed(Path file, String reason) {
+        globals.streams().out().print("Checking '" + file + "'  FAILED: " + reason + "\n\n");
         return false;
     }
 }

@@ -4,7 +4,7 @@ import static tocsin.labels.Quoting.quote;
 
 import tocsin.config.SecretFile;
 import tocsin.config.alertmanager.TeamRoutesReader;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Schedule;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.routing.Route;
@@ -95,7 +95,7 @@ final class UnusedNotes {
         boolean hasCatchAll =
                 root.children().stream()
                         .anyMatch(child -> child.matchers().isEmpty() && child.continues());
-        Reach reach = files.reach();
+        ReceiverGraph reach = files.reach();
         for (YamlNode item : definitions) {
             String name = name(item);
             boolean isRouted = belowRoot.contains(name);

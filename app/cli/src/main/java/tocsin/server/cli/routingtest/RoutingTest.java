@@ -6,11 +6,11 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.loop.VirtualLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.AlertView;
 import tocsin.pipeline.GroupView;
@@ -54,7 +54,7 @@ public final class RoutingTest implements Onward {
         Notifier capture =
                 about -> {
                     pages.add(new VirtualPipeline.Page(loop.now(), "any", about));
-                    return new Delivery.Delivered(Map.of(), "");
+                    return new SendResult.Delivered(Map.of(), "");
                 };
         List<Receiver> receivers =
                 config.receivers().stream().map(each -> withOneIntegration(each, capture)).toList();

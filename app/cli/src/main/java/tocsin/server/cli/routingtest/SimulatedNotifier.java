@@ -2,10 +2,10 @@ package tocsin.server.cli.routingtest;
 
 import tocsin.labels.Quoting;
 import tocsin.loop.VirtualLoop;
-import tocsin.notify.Delivery;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
+import tocsin.notify.SendResult;
 import tocsin.promql.eval.Result;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Receipt;
@@ -74,27 +74,29 @@ final class SimulatedNotifier implements Notifier, FollowUp {
     }
 
     @Override
-    public Delivery send(SendRequest request) {
+    public SendResult send(SendRequest request) {
         Duration time = Duration.between(start, loop.now());
         Optional<Outage> outage =
                 outages.stream().filter(each -> each.period().contains(time)).findFirst();
         if (outage.isEmpty()) {
             delivered.accept(new VirtualPipeline.Page(loop.now(), "any", request));
-            return new Delivery.Delivered(Map.of(), "");
+            return new SendResult.Delivered(Map.of(), "");
         }
         return switch (outage.get().kind()) {
-            case REJECTED -> new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "simulated");
+            case REJECTED ->
+                    new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "simulated");
             case UNAVAILABLE ->
-                    new Delivery.TryLater(Duration.ZERO, Delivery.Reason.SERVER_ERROR, "simulated");
+                    new SendResult.Retryable(
+                            Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "simulated");
             case NOT_ANSWERED -> queue(RINGING, Receipt.State.NOT_ANSWERED);
             case NOT_DELIVERED -> queue(Duration.ZERO, Receipt.State.NOT_DELIVERED);
         };
     }
 
-    private Delivery queue(Duration delay, Receipt.State outcome) {
+    private SendResult queue(Duration delay, Receipt.State outcome) {
         var ticket = new Ticket(String.valueOf(queued.size()), "");
         queued.add(new Queued(loop.now().plus(delay), outcome));
-        return new Delivery.Delivered(Map.of(), "").withTicket(ticket);
+        return new SendResult.Delivered(Map.of(), "").withTicket(ticket);
     }
 
     @Override

@@ -6,8 +6,8 @@ import tocsin.alert.Alert;
 import tocsin.files.FileErrors;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Peers;
+import tocsin.oncall.BuiltInAlerts;
 import tocsin.oncall.Heartbeats;
-import tocsin.oncall.Notices;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
 import tocsin.oncall.OnCallMetrics;
@@ -49,7 +49,7 @@ final class SimulatedOnCall {
 
         var replication = new LoneReplication();
         var registry = new PrometheusRegistry();
-        Notices notices = host.notices(test.externalUrl());
+        BuiltInAlerts notices = host.notices(test.externalUrl());
         this.heartbeats =
                 new Heartbeats(
                         replication,

@@ -114,10 +114,11 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
                         files.onCall().heartbeats().values(),
                         files.settings().scopes().teamLabel(),
                         UnaryOperator.identity());
-        var parts =
-                new ProblemMonitor.Parts(
+        var dependencies =
+                new ProblemMonitor.Dependencies(
                         loop, pipeline, host, Peers.alone("test"), test.externalUrl());
-        new ProblemMonitor(new AlarmOutlet(parts, () -> config), new PrometheusRegistry()).start();
+        new ProblemMonitor(new AlarmOutlet(dependencies, () -> config), new PrometheusRegistry())
+                .start();
     }
 
     private Receiver simulated(Receiver receiver) {

@@ -20,10 +20,10 @@ import tocsin.server.cli.output.Output;
 import tocsin.server.cli.output.TerminalStream;
 import tocsin.server.explain.Cause;
 import tocsin.server.rulecheck.AlertRouting;
-import tocsin.server.rulecheck.Finding;
 import tocsin.server.rulecheck.LogicCheck;
 import tocsin.server.rulecheck.OpaqueTarget;
 import tocsin.server.rulecheck.RuleChecker;
+import tocsin.server.rulecheck.RuleMistake;
 
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -89,7 +89,7 @@ final class LiveCheck {
         }
     }
 
-    private record Located(String file, RuleSpec rule, Finding finding) {}
+    private record Located(String file, RuleSpec rule, RuleMistake finding) {}
 
     /// Whether findings were asked for, as opposed to coming as warnings beside promtool's output.
     boolean isRequested() {
@@ -142,7 +142,7 @@ final class LiveCheck {
                         strict || each.isError() || (warningsAreFatal && each.mistake().isEmpty()));
     }
 
-    private Function<RuleSpec, List<Finding>> checker(Globals globals, List<RuleSpec> rules) {
+    private Function<RuleSpec, List<RuleMistake>> checker(Globals globals, List<RuleSpec> rules) {
         if (url == null) {
             return new LogicCheck(rules, _ -> Set.of())::check;
         }
@@ -173,13 +173,13 @@ final class LiveCheck {
     }
 
     private List<Located> find(
-            Globals globals, List<Source> sources, Function<RuleSpec, List<Finding>> checker) {
+            Globals globals, List<Source> sources, Function<RuleSpec, List<RuleMistake>> checker) {
         Set<String> ignored = IgnoreComments.parse("--ignore", ignore);
         var found = new ArrayList<Located>();
         for (Source source : sources) {
             var comments =
                     new IgnoreComments(source.name(), source.text(), source.all(), isRequested());
-            var checkers = new LinkedHashMap<RuleSpec, Function<RuleSpec, List<Finding>>>();
+            var checkers = new LinkedHashMap<RuleSpec, Function<RuleSpec, List<RuleMistake>>>();
             source.rules().forEach(rule -> checkers.put(rule, checker));
             if (storageUrl != null) {
                 ApiServer server = globals.server(storageUrl);
@@ -189,7 +189,7 @@ final class LiveCheck {
                             group.rules().forEach(rule -> checkers.put(rule, own::check));
                         });
             }
-            for (Map.Entry<RuleSpec, Function<RuleSpec, List<Finding>>> entry :
+            for (Map.Entry<RuleSpec, Function<RuleSpec, List<RuleMistake>>> entry :
                     checkers.entrySet()) {
                 RuleSpec rule = entry.getKey();
                 entry.getValue().apply(rule).stream()

@@ -70,7 +70,7 @@ public final class TestRules implements Callable<Integer> {
         boolean good = true;
         for (Path file : files) {
             globals.streams().out().print("Unit Testing:  " + file + "\n");
-            good &= tell(run(file, wanted, report));
+            good &= printFailures(run(file, wanted, report));
         }
         junit.ifPresent(report::write);
         return good ? 0 : 1;
@@ -126,12 +126,12 @@ public final class TestRules implements Callable<Integer> {
             if (wanted.filter(pattern -> !pattern.matcher(test.name()).find()).isPresent()) {
                 continue;
             }
-            RuleTestRun.Surroundings surroundings =
-                    surroundings(config, i, tests.evaluationInterval());
+            RuleTestRun.Dependencies dependencies =
+                    dependencies(config, i, tests.evaluationInterval());
             List<Failure> found =
                     debug
-                            ? runWithDump(tests, i, test, groups, surroundings)
-                            : RuleTestRun.run(tests, test, groups, surroundings);
+                            ? runWithDump(tests, i, test, groups, dependencies)
+                            : RuleTestRun.run(tests, test, groups, dependencies);
             globals.streams().warn(config.warnings());
             report.add(file, test.name(), found);
             failures.addAll(found);
@@ -144,13 +144,13 @@ public final class TestRules implements Callable<Integer> {
             int index,
             Test test,
             List<RuleGroupSpec> groups,
-            RuleTestRun.Surroundings surroundings) {
+            RuleTestRun.Dependencies dependencies) {
         PrintStream out = globals.streams().out();
         String name = test.name().isEmpty() ? "unnamed#" + index : test.name();
         out.print("DEBUG: Starting test " + name + "\n");
         List<Failure> failures =
                 RuleTestRun.run(
-                        tests, test, groups, surroundings, series -> SeriesDump.print(series, out));
+                        tests, test, groups, dependencies, series -> SeriesDump.print(series, out));
         out.print("DEBUG: Test " + name + " finished\n");
         return failures;
     }
@@ -166,11 +166,11 @@ public final class TestRules implements Callable<Integer> {
         return Optional.ofNullable(tests.file().getParent()).orElse(Path.of(""));
     }
 
-    private RuleTestRun.Surroundings surroundings(
+    private RuleTestRun.Dependencies dependencies(
             TestedConfig config, int index, Duration subqueryStep) {
         EngineOptions options =
                 Features.promql(globals.features()).engineOptions(() -> subqueryStep);
-        return new RuleTestRun.Surroundings(
+        return new RuleTestRun.Dependencies(
                 options, RuleTemplates::new, (_, loop) -> config.open(index, loop));
     }
 
@@ -200,7 +200,7 @@ public final class TestRules implements Callable<Integer> {
         return groups;
     }
 
-    private boolean tell(List<Failure> failures) {
+    private boolean printFailures(List<Failure> failures) {
         if (failures.isEmpty()) {
             globals.streams().out().print("  SUCCESS\n\n");
             return true;

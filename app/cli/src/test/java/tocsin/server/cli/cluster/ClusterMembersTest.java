@@ -30,15 +30,15 @@ class ClusterMembersTest {
                             map("nflog", "", Duration.ZERO, true),
                             map("silences", "no space left", Duration.ofMillis(2_500), false)));
 
-    private static MeshView.MapView map(String name, String trouble, Duration lag, boolean inStep) {
+    private static MeshView.MapView map(String name, String error, Duration lag, boolean inSync) {
         return new MeshView.MapView(
                 name,
                 7,
                 "0f",
-                trouble,
+                error,
                 List.of(
                         new MeshView.Peer("b", Duration.ZERO, 0, true),
-                        new MeshView.Peer("c", lag, inStep ? 0 : 3, inStep)));
+                        new MeshView.Peer("c", lag, inSync ? 0 : 3, inSync)));
     }
 
     @Test

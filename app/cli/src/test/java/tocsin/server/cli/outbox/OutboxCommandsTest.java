@@ -103,14 +103,14 @@ class OutboxCommandsTest {
                 .contains("chat/webhook[0]")
                 .contains("2026-01-02T03:03:05Z")
                 .contains("503");
-        var answer =
+        var response =
                 HttpClient.newHttpClient()
                         .send(
                                 HttpRequest.newBuilder(
                                                 URI.create(url() + "/api/tocsin/v1/receivers"))
                                         .build(),
                                 BodyHandlers.ofString());
-        assertThat(answer.body())
+        assertThat(response.body())
                 .contains(
                         "\"lastError\":{\"at\":\"2026-01-02T03:04:05Z\",\"reason\":\"serverError\"")
                 .contains("\"queued\":2,\"pending\":1,\"dead\":0,\"oldestSeconds\":90.0")

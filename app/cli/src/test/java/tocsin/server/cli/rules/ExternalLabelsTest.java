@@ -282,8 +282,8 @@ final class ExternalLabelsTest {
 
     /// Only the embedded store, which is [WithoutOwnSeries], has constant labels.
     private static List<Alert> alerts(List<RuleGroupSpec> groups, SeriesSource store, int minutes) {
-        var parts =
-                new RuleReplay.Parts(
+        var dependencies =
+                new RuleReplay.Dependencies(
                         store,
                         groups,
                         RuleSettings.defaults(""),
@@ -293,7 +293,7 @@ final class ExternalLabelsTest {
         var alerts = new ArrayList<Alert>();
         Instant start = Instant.ofEpochSecond(600);
         Instant end = start.plusSeconds(60L * minutes);
-        new RuleReplay(new VirtualLoop(start), parts, end, alerts::addAll).advanceTo(end);
+        new RuleReplay(new VirtualLoop(start), dependencies, end, alerts::addAll).advanceTo(end);
         return alerts;
     }
 

@@ -166,7 +166,8 @@ final class RulesBeside {
     }
 
     private String expected(String expression, int minute) throws QueryException {
-        var value = engine.instant(expression, minute * 60_000L, Engine.Wishes.none()).value();
+        var value =
+                engine.instant(expression, minute * 60_000L, Engine.QueryOptions.none()).value();
         var text = new StringBuilder("  - expr: '" + quoted(expression) + "'\n");
         text.append("    eval_time: " + minute + "m\n    exp_samples:\n");
         for (Result.Sample sample : ((Result.Value.Vector) value).samples()) {

@@ -1,6 +1,6 @@
 package tocsin.server.api.prometheus;
 
-import tocsin.promql.source.Patience;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
@@ -8,12 +8,12 @@ import tocsin.server.http.ListingMemory;
 import java.util.List;
 
 /// Selects series for a listing, within the request's memory.
-public final class ListedSeries implements Patience {
+public final class ListedSeries implements CancellationCheck {
     /// A series in the selection and in the sorted result.
     private static final long SERIES_BYTES = 64;
 
     /// Reserves from the current request's memory.
-    public static final Patience MEMORY = new ListedSeries();
+    public static final CancellationCheck MEMORY = new ListedSeries();
 
     private ListedSeries() {}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Role;
 import tocsin.promql.eval.Cancellation;
 import tocsin.promql.eval.Engine;
-import tocsin.promql.eval.Engine.Wishes;
+import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.QueryException;
 import tocsin.promql.eval.Result;
 import tocsin.promql.parse.ParseException;
@@ -145,7 +145,7 @@ public final class QueryHandlers {
                 parameters,
                 limit,
                 client,
-                wishes -> confined(query).instant(query, at.toEpochMilli(), wishes));
+                queryOptions -> confined(query).instant(query, at.toEpochMilli(), queryOptions));
     }
 
     private Response range(Parameters parameters, Request client) {
@@ -173,7 +173,7 @@ public final class QueryHandlers {
                 parameters,
                 limit,
                 client,
-                wishes -> confined(query).range(query, start, end, step, wishes));
+                queryOptions -> confined(query).range(query, start, end, step, queryOptions));
     }
 
     private Engine confined(String query) {
@@ -181,24 +181,24 @@ public final class QueryHandlers {
         return RequestScope.tenant().map(tenants -> own.forTenants(tenants, query)).orElse(own);
     }
 
-    private static Wishes wishes(Parameters parameters, Cancellation cancellation) {
+    private static QueryOptions queryOptions(Parameters parameters, Cancellation cancellation) {
         Duration timeout = parameters.duration("timeout").orElse(null);
         Duration lookback = parameters.duration("lookback_delta").orElse(null);
-        return new Wishes(timeout, lookback, cancellation);
+        return new QueryOptions(timeout, lookback, cancellation);
     }
 
     private interface Evaluation {
-        Result run(Wishes wishes);
+        Result run(QueryOptions queryOptions);
     }
 
     private Response respond(
             Parameters parameters, int limit, Request client, Evaluation evaluation) {
         long began = System.nanoTime();
         var cancellation = new Cancellation();
-        Wishes wishes = wishes(parameters, cancellation);
+        QueryOptions queryOptions = queryOptions(parameters, cancellation);
         Result result;
         try (Watching _ = clients.watch(client, cancellation::cancel)) {
-            result = run(evaluation, wishes);
+            result = run(evaluation, queryOptions);
         }
         Duration took = Duration.ofNanos(System.nanoTime() - began);
         var warnings = new ArrayList<>(result.warnings());
@@ -228,9 +228,9 @@ public final class QueryHandlers {
                 result.infos());
     }
 
-    private static Result run(Evaluation evaluation, Wishes wishes) {
+    private static Result run(Evaluation evaluation, QueryOptions queryOptions) {
         try {
-            return evaluation.run(wishes);
+            return evaluation.run(queryOptions);
         } catch (ParseException e) {
             throw PromException.parameter("query", String.valueOf(e.getMessage()));
         } catch (QueryException e) {

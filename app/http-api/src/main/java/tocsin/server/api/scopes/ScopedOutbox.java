@@ -4,9 +4,9 @@ import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.http.RequestScope;
 import tocsin.template.TemplateData;
@@ -44,13 +44,14 @@ public record ScopedOutbox(OutboxService all, TeamRouting routing) implements Ou
     }
 
     @Override
-    public List<Letters.Entry> letters() throws InterruptedException {
-        return keep(all.letters(), (visible, entry) -> isVisible(visible, entry.key()));
+    public List<Outbox.Entry> outboxEntries() throws InterruptedException {
+        return keep(all.outboxEntries(), (visible, entry) -> isVisible(visible, entry.key()));
     }
 
     @Override
-    public int decide(List<LogKey> letters, Letter.State as) throws InterruptedException {
-        return all.decide(keep(letters, ScopedOutbox::isVisible), as);
+    public int decide(List<LogKey> outboxEntries, OutboxEntry.State as)
+            throws InterruptedException {
+        return all.decide(keep(outboxEntries, ScopedOutbox::isVisible), as);
     }
 
     @Override
@@ -59,7 +60,7 @@ public record ScopedOutbox(OutboxService all, TeamRouting routing) implements Ou
     }
 
     @Override
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return all.reach();
     }
 

@@ -3,7 +3,7 @@ package tocsin.server.api.scopes;
 import com.google.common.base.Suppliers;
 
 import tocsin.config.RoutingFragment;
-import tocsin.integration.Wording;
+import tocsin.integration.NotificationTemplates;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.notify.Receiver;
@@ -44,12 +44,12 @@ public record TeamRouting(Supplier<Route> root, Supplier<TeamConfigs.InForce> te
     }
 
     /// The templates of a team's receiver; empty for any other.
-    public Optional<Wording> wording(String receiver) {
+    public Optional<NotificationTemplates> wording(String receiver) {
         return teams.get().fragments().stream()
                 .filter(fragment ->
                         fragment.receivers().stream()
                                 .anyMatch(each -> each.name().equals(receiver)))
-                .<Wording>map(RoutingFragment::wording)
+                .<NotificationTemplates>map(RoutingFragment::wording)
                 .findFirst();
     }
 

@@ -98,7 +98,7 @@ public final class ClusterResource {
 
     private static ClusterResponse.Peer peer(MeshView.Peer peer) {
         return new ClusterResponse.Peer(
-                peer.name(), seconds(peer.lag()), peer.waiting(), peer.inStep());
+                peer.name(), seconds(peer.lag()), peer.waiting(), peer.inSync());
     }
 
     private static double seconds(Duration duration) {

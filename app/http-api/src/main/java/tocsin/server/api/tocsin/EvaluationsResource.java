@@ -136,9 +136,9 @@ public final class EvaluationsResource {
         List<RuleGroupView> groups = rules.groups();
         return JsonAnswer.of(
                 new RuleFindingsResponse(
-                        rulesWith(Finding.FAILING, groups),
-                        rulesWith(Finding.MATCHES_NOTHING, groups),
-                        rulesWith(Finding.NEVER_FIRED, groups),
+                        rulesWith(AttentionReason.FAILING, groups),
+                        rulesWith(AttentionReason.MATCHES_NOTHING, groups),
+                        rulesWith(AttentionReason.NEVER_FIRED, groups),
                         rules.cycles(),
                         Lists.transform(
                                 rules.quarantined(),
@@ -151,11 +151,11 @@ public final class EvaluationsResource {
     }
 
     private static List<RuleFindingsResponse.Rule> rulesWith(
-            Finding wanted, List<RuleGroupView> groups) {
+            AttentionReason wanted, List<RuleGroupView> groups) {
         var found = new ArrayList<RuleFindingsResponse.Rule>();
         for (RuleGroupView group : groups) {
             for (RuleView rule : group.rules()) {
-                if (Finding.of(rule).contains(wanted)) {
+                if (AttentionReason.of(rule).contains(wanted)) {
                     found.add(
                             new RuleFindingsResponse.Rule(
                                     rule.spec().name(),

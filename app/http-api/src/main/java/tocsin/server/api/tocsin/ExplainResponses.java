@@ -11,7 +11,7 @@ import tocsin.server.explain.Cause;
 import tocsin.server.explain.EventLine;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.RuleReport;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
 import tocsin.server.responses.EventResponse;
 import tocsin.server.responses.ExplainResponse;
 
@@ -88,7 +88,7 @@ record ExplainResponses(UnaryOperator<String> hosts) {
                 path(rule.path(), rule.notable()));
     }
 
-    private static List<ExplainResponse.Finding> path(List<Finding> path, List<Finding> notable) {
+    private static List<ExplainResponse.Finding> path(List<PathLine> path, List<PathLine> notable) {
         return Lists.transform(
                 path,
                 each ->
@@ -131,18 +131,18 @@ record ExplainResponses(UnaryOperator<String> hosts) {
                 route.groupLabels().toMap(),
                 route.nextFlush(),
                 route.mutedBy(),
-                Lists.transform(route.ears(), this::integration));
+                Lists.transform(route.integrations(), this::integration));
     }
 
-    private ExplainResponse.Integration integration(Explanation.Ear integration) {
+    private ExplainResponse.Integration integration(Explanation.IntegrationStatus integration) {
         return new ExplainResponse.Integration(
                 integration.place(),
                 integration.reason().code(),
                 integration.why(),
-                integration.lastTold().map(this::notification));
+                integration.lastNotification().map(this::notification));
     }
 
-    private ExplainResponse.LastNotification notification(Explanation.LastTold last) {
+    private ExplainResponse.LastNotification notification(Explanation.LastNotification last) {
         return new ExplainResponse.LastNotification(
                 last.at(),
                 last.member(),

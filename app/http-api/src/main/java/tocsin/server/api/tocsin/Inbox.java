@@ -91,8 +91,11 @@ public final class Inbox {
         return Response.ok().build();
     }
 
-    private static Response refusal(Response.Status status, String why) {
-        return Response.status(status).type(MediaType.TEXT_PLAIN_TYPE).entity(why + "\n").build();
+    private static Response refusal(Response.Status status, String reason) {
+        return Response.status(status)
+                .type(MediaType.TEXT_PLAIN_TYPE)
+                .entity(reason + "\n")
+                .build();
     }
 
     private Entry parse(JsonNode message) {

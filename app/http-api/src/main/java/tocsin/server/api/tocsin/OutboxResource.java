@@ -14,8 +14,8 @@ import jakarta.ws.rs.core.Response;
 import org.jspecify.annotations.Nullable;
 
 import tocsin.nflog.LogKey;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -44,33 +44,35 @@ public final class OutboxResource {
             @QueryParam("state") @Nullable String state,
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
-        List<Letters.Entry> letters = chosen(state, receiver);
-        return JsonAnswer.of(Lists.transform(letters, OutboxResource::response));
+        List<Outbox.Entry> outboxEntries = chosen(state, receiver);
+        return JsonAnswer.of(Lists.transform(outboxEntries, OutboxResource::response));
     }
 
-    private List<Letters.Entry> chosen(@Nullable String state, @Nullable String receiver)
+    private List<Outbox.Entry> chosen(@Nullable String state, @Nullable String receiver)
             throws InterruptedException {
         if (state != null && !state.equals("pending") && !state.equals("dead")) {
             throw JsonAnswer.refused(400, "state: expected pending or dead, got \"" + state + "\"");
         }
-        Predicate<Letters.Entry> wanted =
+        Predicate<Outbox.Entry> wanted =
                 entry ->
-                        (state == null || entry.letter().state().word().equals(state))
+                        (state == null || entry.outboxEntry().state().word().equals(state))
                                 && (receiver == null || entry.key().receiver().equals(receiver));
-        return outbox.letters().stream().filter(wanted).toList();
+        return outbox.outboxEntries().stream().filter(wanted).toList();
     }
 
     /// One entry.
     @GET
     @Path("{id}")
     public Response one(@PathParam("id") String id) throws InterruptedException {
-        List<Letters.Entry> found = byId(id);
+        List<Outbox.Entry> found = byId(id);
         return JsonAnswer.of(response(found.getFirst()));
     }
 
-    private List<Letters.Entry> byId(String id) throws InterruptedException {
-        List<Letters.Entry> found =
-                outbox.letters().stream().filter(entry -> id(entry.key()).equals(id)).toList();
+    private List<Outbox.Entry> byId(String id) throws InterruptedException {
+        List<Outbox.Entry> found =
+                outbox.outboxEntries().stream()
+                        .filter(entry -> id(entry.key()).equals(id))
+                        .toList();
         if (found.isEmpty()) {
             throw JsonAnswer.refused(404, "no undelivered notification has the ID \"" + id + "\"");
         }
@@ -81,14 +83,14 @@ public final class OutboxResource {
     @POST
     @Path("{id}/retry")
     public Response retry(@PathParam("id") String id) throws InterruptedException {
-        return decided(byId(id), Letter.State.ASKED);
+        return decided(byId(id), OutboxEntry.State.ASKED);
     }
 
     /// Discards an entry. Its group notifies again when it changes.
     @DELETE
     @Path("{id}")
     public Response drop(@PathParam("id") String id) throws InterruptedException {
-        return decided(byId(id), Letter.State.DROPPED);
+        return decided(byId(id), OutboxEntry.State.DROPPED);
     }
 
     /// Retries the entries with a state, a receiver or both.
@@ -98,7 +100,7 @@ public final class OutboxResource {
             @QueryParam("state") @Nullable String state,
             @QueryParam("receiver") @Nullable String receiver)
             throws InterruptedException {
-        return decided(chosen(state, receiver), Letter.State.ASKED);
+        return decided(chosen(state, receiver), OutboxEntry.State.ASKED);
     }
 
     /// Discards the entries with a state, a receiver or both.
@@ -110,12 +112,12 @@ public final class OutboxResource {
         if (state == null && receiver == null) {
             throw JsonAnswer.refused(400, "expected a state or a receiver");
         }
-        return decided(chosen(state, receiver), Letter.State.DROPPED);
+        return decided(chosen(state, receiver), OutboxEntry.State.DROPPED);
     }
 
-    private Response decided(List<Letters.Entry> letters, Letter.State as)
+    private Response decided(List<Outbox.Entry> outboxEntries, OutboxEntry.State as)
             throws InterruptedException {
-        int done = outbox.decide(letters.stream().map(Letters.Entry::key).toList(), as);
+        int done = outbox.decide(outboxEntries.stream().map(Outbox.Entry::key).toList(), as);
         return JsonAnswer.of(new OutboxCountResponse(done));
     }
 
@@ -127,22 +129,22 @@ public final class OutboxResource {
                 .substring(0, ID_DIGITS);
     }
 
-    private static OutboxEntryResponse response(Letters.Entry entry) {
+    private static OutboxEntryResponse response(Outbox.Entry entry) {
         LogKey key = entry.key();
-        Letter letter = entry.letter();
+        OutboxEntry outboxEntry = entry.outboxEntry();
         return new OutboxEntryResponse(
                 id(key),
-                letter.state().word(),
+                outboxEntry.state().word(),
                 key.receiver(),
                 key.integration(),
                 key.index(),
                 key.group(),
-                letter.since(),
-                letter.lastAt(),
-                letter.attempts(),
-                letter.firing().size(),
-                letter.resolved().size(),
-                letter.reason(),
-                letter.cause());
+                outboxEntry.since(),
+                outboxEntry.lastAt(),
+                outboxEntry.attempts(),
+                outboxEntry.firing().size(),
+                outboxEntry.resolved().size(),
+                outboxEntry.reason(),
+                outboxEntry.cause());
     }
 }

@@ -3,13 +3,13 @@ package tocsin.server.api.tocsin;
 import tocsin.integration.WordingException;
 import tocsin.layout.Preview;
 import tocsin.nflog.LogKey;
-import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Receiver;
-import tocsin.oncall.Reach;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.Place;
+import tocsin.notify.SendResult;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.template.TemplateData;
 
 import java.time.Duration;
@@ -22,16 +22,16 @@ public interface OutboxService {
     Instant now();
 
     /// The undelivered notifications, oldest first.
-    List<Letters.Entry> letters() throws InterruptedException;
+    List<Outbox.Entry> outboxEntries() throws InterruptedException;
 
     /// Retries or discards entries, and returns how many still existed.
-    int decide(List<LogKey> letters, Letter.State as) throws InterruptedException;
+    int decide(List<LogKey> outboxEntries, OutboxEntry.State as) throws InterruptedException;
 
     /// The receivers of the configuration.
     List<Receiver> receivers();
 
     /// Whom the receivers reach. It is not confined to a scope.
-    Reach reach();
+    ReceiverGraph reach();
 
     /// The receivers that the caller's alerts can be routed to, including those that it shares.
     default List<String> receiverNames() {
@@ -51,7 +51,7 @@ public interface OutboxService {
     }
 
     /// The result of a test notification.
-    record Tested(Place place, Delivery delivery, Duration took) {}
+    record Tested(IntegrationId place, SendResult delivery, Duration took) {}
 
     /// The template data of a current group, or of a past group's last notification.
     Optional<TemplateData.Facts> facts(String groupKey) throws InterruptedException;
@@ -78,7 +78,7 @@ public interface OutboxService {
     /// @param replaced which fields of the user's replace parts of the layout
     /// @param problems how it differs from what is configured
     record Previewed(
-            Place place,
+            IntegrationId place,
             boolean hasLayout,
             Optional<String> replaced,
             Preview message,

@@ -28,7 +28,7 @@ public record PeerProgress(
                 if (peer.name().equals(member.name())) {
                     lag = peer.lag().compareTo(lag) > 0 ? peer.lag() : lag;
                     waiting += peer.waiting();
-                    if (!peer.inStep()) {
+                    if (!peer.inSync()) {
                         notInSync.add(map.name());
                     }
                 }

@@ -6,9 +6,9 @@ import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
 import tocsin.outbox.Health;
-import tocsin.outbox.Letter.State;
-import tocsin.outbox.Letters;
-import tocsin.outbox.Place;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry.State;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +31,7 @@ public final class ReceiverHealth {
     /// @param pausedUntil the end of a `Retry-After` pause
     /// @param degradations the latest of each cause on this member, most serious first
     public record Line(
-            Place place,
+            IntegrationId place,
             boolean sendResolved,
             Health health,
             int queued,
@@ -50,23 +50,24 @@ public final class ReceiverHealth {
     /// All integrations, in configuration order.
     public static List<Line> of(OutboxService outbox) throws InterruptedException {
         Instant now = outbox.now();
-        Map<Place, Backlog> backlogs = new HashMap<>();
-        for (Letters.Entry entry : outbox.letters()) {
-            Backlog backlog = backlogs.computeIfAbsent(Place.of(entry.key()), _ -> new Backlog());
-            Duration age = Duration.between(entry.letter().since(), now);
+        Map<IntegrationId, Backlog> backlogs = new HashMap<>();
+        for (Outbox.Entry entry : outbox.outboxEntries()) {
+            Backlog backlog =
+                    backlogs.computeIfAbsent(IntegrationId.of(entry.key()), _ -> new Backlog());
+            Duration age = Duration.between(entry.outboxEntry().since(), now);
             backlog.oldest = age.compareTo(backlog.oldest) > 0 ? age : backlog.oldest;
-            if (entry.letter().state() == State.DEAD) {
+            if (entry.outboxEntry().state() == State.DEAD) {
                 backlog.dead++;
             } else {
                 backlog.pending++;
             }
         }
-        Map<Place, Destination> known = new HashMap<>();
+        Map<IntegrationId, Destination> known = new HashMap<>();
         outbox.destinations().forEach(each -> known.put(each.place(), each));
         var lines = new ArrayList<Line>();
         for (Receiver receiver : outbox.receivers()) {
             for (Integration each : receiver.integrations()) {
-                var place = new Place(receiver.name(), each.name(), each.index());
+                var place = new IntegrationId(receiver.name(), each.name(), each.index());
                 lines.add(
                         line(
                                 place,
@@ -80,7 +81,7 @@ public final class ReceiverHealth {
     }
 
     private static Line line(
-            Place place,
+            IntegrationId place,
             Integration integration,
             Optional<Destination> known,
             Backlog backlog,

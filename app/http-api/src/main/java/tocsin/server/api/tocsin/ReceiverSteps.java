@@ -2,7 +2,7 @@ package tocsin.server.api.tocsin;
 
 import tocsin.duration.DurationText;
 import tocsin.oncall.Page;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.server.responses.StepsResponse;
 
 import java.time.Duration;
@@ -16,7 +16,7 @@ public final class ReceiverSteps {
     /// The steps for an alert that is first flushed at a time. A team sees only those of its own
     /// receivers, since the server's name other people.
     public static List<StepsResponse.Step> of(OutboxService outbox, String receiver, Instant at) {
-        Reach reach = outbox.reach();
+        ReceiverGraph reach = outbox.reach();
         if (reach.steps(receiver).isEmpty() || !outbox.isTestable(receiver)) {
             return List.of();
         }

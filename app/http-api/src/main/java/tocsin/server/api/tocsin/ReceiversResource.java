@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 import tocsin.config.web.Role;
 import tocsin.integration.WordingException;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth.Line;
 import tocsin.server.http.JsonAnswer;
@@ -130,7 +130,7 @@ public final class ReceiversResource {
         return switch (tested.delivery()) {
             case Delivered delivered ->
                     result(tested, "delivered", Optional.empty(), delivered.reply());
-            case TryLater(_, var reason, String cause, _) ->
+            case Retryable(_, var reason, String cause, _) ->
                     result(tested, "failed", Optional.of(reason.label()), cause);
             case Refused(var reason, String cause) ->
                     result(tested, "refused", Optional.of(reason.label()), cause);

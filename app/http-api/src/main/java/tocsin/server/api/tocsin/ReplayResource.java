@@ -139,8 +139,8 @@ public final class ReplayResource {
                 });
     }
 
-    private static Response refused(int status, String why) {
-        return JsonAnswer.of(status, new ErrorResponse(why));
+    private static Response refused(int status, String reason) {
+        return JsonAnswer.of(status, new ErrorResponse(reason));
     }
 
     private static ReplayResponse status(Job job) {
@@ -160,7 +160,9 @@ public final class ReplayResource {
                 job.id(),
                 job.progress(),
                 name,
-                state instanceof State.Failed(String why) ? Optional.of(why) : Optional.empty(),
+                state instanceof State.Failed(String reason)
+                        ? Optional.of(reason)
+                        : Optional.empty(),
                 withReport && state instanceof State.Done(ReplayReport report)
                         ? Optional.of(ReplayReportResponse.of(report))
                         : Optional.empty());

@@ -12,7 +12,7 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.responses.ShadowRulesResponse;
-import tocsin.server.shadow.rules.Finding;
+import tocsin.server.shadow.rules.ComparisonResult;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
 import tocsin.server.shadow.rules.RulesReport;
@@ -73,7 +73,7 @@ public final class ShadowRulesResource {
                 Lists.transform(rule.findings(), ShadowRulesResource::finding));
     }
 
-    private static ShadowRulesResponse.Finding finding(Finding finding) {
+    private static ShadowRulesResponse.Finding finding(ComparisonResult finding) {
         return new ShadowRulesResponse.Finding(
                 finding.subject().label(),
                 finding.labels().toMap(),
@@ -84,9 +84,9 @@ public final class ShadowRulesResource {
                 finding.until().map(ShadowRulesResource::toSecond));
     }
 
-    private static Map<String, Integer> counts(Function<Finding.Result, Integer> count) {
+    private static Map<String, Integer> counts(Function<ComparisonResult.Result, Integer> count) {
         var counts = new LinkedHashMap<String, Integer>();
-        for (Finding.Result result : Finding.Result.values()) {
+        for (ComparisonResult.Result result : ComparisonResult.Result.values()) {
             counts.put(result.label(), count.apply(result));
         }
         return counts;

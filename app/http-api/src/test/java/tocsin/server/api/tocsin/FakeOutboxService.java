@@ -5,16 +5,16 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.layout.Preview;
 import tocsin.nflog.LogKey;
-import tocsin.notify.Delivery;
 import tocsin.notify.Destination;
 import tocsin.notify.Integration;
 import tocsin.notify.Receiver;
-import tocsin.oncall.Reach;
+import tocsin.notify.SendResult;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.Health;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
-import tocsin.outbox.Place;
-import tocsin.outbox.Terms;
+import tocsin.outbox.IntegrationId;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.template.TemplateData.Facts;
 
 import java.time.Duration;
@@ -29,22 +29,23 @@ import java.util.Set;
 public final class FakeOutboxService implements OutboxService {
     public static final String GROUP = "{}:{alertname=\"Down\"}";
 
-    public Reach reach = Reach.NONE;
+    public ReceiverGraph reach = ReceiverGraph.NONE;
 
-    private final List<Letters.Entry> letters = new ArrayList<>();
+    private final List<Outbox.Entry> outboxEntries = new ArrayList<>();
     private final List<String> decided = new ArrayList<>();
     private final Instant now;
 
     public FakeOutboxService(Instant now) {
         this.now = now;
-        letters.add(letter("pager", Letter.State.DEAD, 9, "400: no such channel"));
-        letters.add(letter("chat", Letter.State.PENDING, 3, "503: <busy>"));
+        outboxEntries.add(outboxEntry("pager", OutboxEntry.State.DEAD, 9, "400: no such channel"));
+        outboxEntries.add(outboxEntry("chat", OutboxEntry.State.PENDING, 3, "503: <busy>"));
     }
 
-    private Letters.Entry letter(String receiver, Letter.State state, int attempts, String cause) {
-        return new Letters.Entry(
+    private Outbox.Entry outboxEntry(
+            String receiver, OutboxEntry.State state, int attempts, String cause) {
+        return new Outbox.Entry(
                 new LogKey(GROUP, receiver, "webhook", 0),
-                new Letter(
+                new OutboxEntry(
                         state,
                         now.minusSeconds(90),
                         now,
@@ -62,14 +63,14 @@ public final class FakeOutboxService implements OutboxService {
     }
 
     @Override
-    public List<Letters.Entry> letters() {
-        return List.copyOf(letters);
+    public List<Outbox.Entry> outboxEntries() {
+        return List.copyOf(outboxEntries);
     }
 
     @Override
-    public int decide(List<LogKey> keys, Letter.State as) {
+    public int decide(List<LogKey> keys, OutboxEntry.State as) {
         keys.forEach(key -> decided.add(as + " " + key.receiver()));
-        letters.removeIf(entry -> keys.contains(entry.key()));
+        outboxEntries.removeIf(entry -> keys.contains(entry.key()));
         return keys.size();
     }
 
@@ -82,12 +83,12 @@ public final class FakeOutboxService implements OutboxService {
         return new Receiver(name, List.of(new Integration("webhook", 0, true, _ -> delivered())));
     }
 
-    private static Delivery delivered() {
-        return new Delivery.Delivered(Map.of(), "status 200");
+    private static SendResult delivered() {
+        return new SendResult.Delivered(Map.of(), "status 200");
     }
 
     @Override
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return reach;
     }
 
@@ -97,8 +98,8 @@ public final class FakeOutboxService implements OutboxService {
         var all = new ArrayList<Destination>();
         all.add(
                 new Destination(
-                        new Place("chat", "webhook", 0),
-                        Terms.DEFAULT,
+                        new IntegrationId("chat", "webhook", 0),
+                        DeliveryPolicy.DEFAULT,
                         new Health(
                                 Optional.of(now.minusSeconds(60)),
                                 Optional.of(failure),
@@ -112,14 +113,15 @@ public final class FakeOutboxService implements OutboxService {
 
     @Override
     public Optional<List<Tested>> test(String receiver) {
-        Delivery refused = new Delivery.Refused(Delivery.Reason.AUTH_ERROR, "401: who?");
-        Delivery answer = receiver.equals("pager") ? delivered() : refused;
+        SendResult refused =
+                new SendResult.Refused(SendResult.FailureReason.AUTH_ERROR, "401: who?");
+        SendResult answer = receiver.equals("pager") ? delivered() : refused;
         return receiver.equals("nobody")
                 ? Optional.empty()
                 : Optional.of(
                         List.of(
                                 new Tested(
-                                        new Place(receiver, "webhook", 0),
+                                        new IntegrationId(receiver, "webhook", 0),
                                         answer,
                                         Duration.ofMillis(12))));
     }
@@ -172,7 +174,7 @@ public final class FakeOutboxService implements OutboxService {
         return receiver.equals("chat")
                 ? List.of(
                         new Previewed(
-                                new Place(receiver, "email", 0),
+                                new IntegrationId(receiver, "email", 0),
                                 true,
                                 Optional.of("html replaces the whole body"),
                                 new Preview("About " + groupKey, List.of(), "\"><script>"),

@@ -7,7 +7,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import tocsin.loop.EventLoop;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
@@ -42,7 +42,7 @@ final class MigrationPart {
             Optional<AlertmanagerImport> files,
             EventLoop loop,
             AlertPipeline pipeline,
-            Supplier<Reach> reach,
+            Supplier<ReceiverGraph> reach,
             MeshPart mesh,
             MemberModes modes,
             Environment environment)

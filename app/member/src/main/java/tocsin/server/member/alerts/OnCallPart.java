@@ -1,9 +1,9 @@
 package tocsin.server.member.alerts;
 
 import tocsin.loop.EventLoop;
+import tocsin.oncall.BuiltInAlerts;
 import tocsin.oncall.Calendars;
 import tocsin.oncall.Heartbeats;
-import tocsin.oncall.Notices;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallMetrics;
 import tocsin.oncall.Rosters;
@@ -33,7 +33,8 @@ public record OnCallPart(
         OnCallPart part =
                 loop.ask(
                                 () -> {
-                                    Notices notices = pipeline.onCallHost().notices(externalUrl);
+                                    BuiltInAlerts notices =
+                                            pipeline.onCallHost().notices(externalUrl);
                                     Rosters rosters = pipeline.onCallHost().rosters();
                                     var metrics =
                                             new OnCallMetrics(
@@ -74,9 +75,9 @@ public record OnCallPart(
     }
 
     public void start() {
-        loop.surely(heartbeats::start);
-        loop.surely(calendars::start);
-        loop.surely(schedules::start);
+        loop.executeUnbounded(heartbeats::start);
+        loop.executeUnbounded(calendars::start);
+        loop.executeUnbounded(schedules::start);
     }
 
     /// Call it on the loop.

@@ -13,7 +13,7 @@ import tocsin.mesh.wire.Lane;
 import tocsin.nflog.LogSchema;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.quota.Limit;
@@ -78,8 +78,8 @@ public final class PipelinePart {
         outputs.traceAs(mesh.self(), mesh.channel(MeshPart.TRACE_CONTEXT, Lane.HISTORY));
         PipelineConfig first = outputs.notifiers(config);
         MemberModes modes = mesh.modes(loop);
-        var parts =
-                new AlertPipeline.Parts(
+        var dependencies =
+                new AlertPipeline.Dependencies(
                         loop,
                         senders,
                         mesh.replication(),
@@ -90,11 +90,15 @@ public final class PipelinePart {
         pipeline =
                 loop.ask(() ->
                                 new AlertPipeline(
-                                        parts, settings.pipeline(), first, environment.registry()))
+                                        dependencies,
+                                        settings.pipeline(),
+                                        first,
+                                        environment.registry()))
                         .join();
         onCallHost = pipeline.onCallHost();
         replies = pipeline.replies();
-        loop.surely(() -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
+        loop.executeUnbounded(
+                () -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
         environment.opened("notifications", () -> leave(mesh, environment));
         outputs.attach(loop, pipeline);
         migration =
@@ -114,7 +118,7 @@ public final class PipelinePart {
             MemberSettings settings, Configuration first, MeshPart mesh, Environment environment)
             throws StartException {
         var part = new PipelinePart(settings, first.routing(), mesh, environment);
-        part.loop.surely(part::recordSilences);
+        part.loop.executeUnbounded(part::recordSilences);
         if (mesh.replication().restoredFrom().isPresent()) {
             // Until then, a restart must keep the backup's expired alerts, so that they are
             // resolved.
@@ -142,7 +146,7 @@ public final class PipelinePart {
     /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
     private void leave(MeshPart mesh, Environment environment) throws InterruptedException {
         var left = new CompletableFuture<Void>();
-        loop.surely(() -> {
+        loop.executeUnbounded(() -> {
             var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
         });
         if (environment.await(left, DRAIN_TIMEOUT)) {
@@ -198,7 +202,7 @@ public final class PipelinePart {
     }
 
     /// Whom the receivers reach.
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return onCallHost().reach();
     }
 

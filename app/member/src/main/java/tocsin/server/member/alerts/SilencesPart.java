@@ -27,7 +27,7 @@ public record SilencesPart(EventLoop loop, SilenceAutomation automation) {
     }
 
     public void start() {
-        loop.surely(automation::start);
+        loop.executeUnbounded(automation::start);
     }
 
     public void use(SilenceSettings settings) {

@@ -208,7 +208,7 @@ public final class MeshPart {
 
     private boolean isOver(Settling settling, Duration passed) {
         int live = links.peers().size();
-        boolean inSync = live > 0 && mesh.isInStep() && hasStoredConfiguration();
+        boolean inSync = live > 0 && mesh.isInSync() && hasStoredConfiguration();
         return settling.isOver(passed, links.named(), live, inSync);
     }
 
@@ -235,7 +235,7 @@ public final class MeshPart {
                         .flatMap(map -> map.peers().stream())
                         .filter(peer -> links.supports(peer.name(), SCOPES))
                         .toList();
-        return peers.stream().filter(MeshView.Peer::inStep).count()
+        return peers.stream().filter(MeshView.Peer::inSync).count()
                 >= Math.min(peers.size(), ENOUGH_PEERS);
     }
 

@@ -5,7 +5,7 @@ import com.google.common.hash.Hashing;
 import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.settings.Settings;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.files.ServerFiles;
@@ -102,7 +102,7 @@ public record Configuration(
     }
 
     /// Whom its receivers reach, without overrides and the events of calendars.
-    public Reach reach() {
+    public ReceiverGraph reach() {
         return ConfiguredReach.offline(
                 routing.pipeline().receivers(), routing.pipeline().outbox(), onCall);
     }

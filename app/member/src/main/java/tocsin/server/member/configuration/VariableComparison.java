@@ -95,7 +95,7 @@ public final class VariableComparison {
                 .forEach(added::add);
         // An earlier release may have put the value in the labels of alerts that are still firing.
         update(isFirstStart || announcements.get(cluster.self()).isPresent());
-        announcements.watch((_, _, _) -> loop.surely(this::update));
+        announcements.watch((_, _, _) -> loop.executeUnbounded(this::update));
         loop.after(CHECK_INTERVAL, this::check);
     }
 

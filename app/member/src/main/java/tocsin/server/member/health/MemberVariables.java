@@ -72,7 +72,7 @@ public final class MemberVariables {
 
     /// Announces the variables of a new configuration.
     public void use(Map<String, Optional<String>> values) {
-        loop.surely(() -> comparison.use(values));
+        loop.executeUnbounded(() -> comparison.use(values));
     }
 
     /// Blocks until new variables have been compared or the time is over.
@@ -92,7 +92,7 @@ public final class MemberVariables {
     /// Unlike [EventLoop#ask], it waits while the loop is full.
     private boolean ask(BooleanSupplier question) throws InterruptedException {
         var answer = new ArrayBlockingQueue<Boolean>(1);
-        loop.surely(() -> answer.add(question.getAsBoolean()));
+        loop.executeUnbounded(() -> answer.add(question.getAsBoolean()));
         return answer.take();
     }
 }

@@ -7,7 +7,7 @@
 /// ```
 ///
 /// A member without a fault sends no message and no query for any of this. Peers learn the result
-/// from the maps `duty` and `rule-members`, which every release obeys.
+/// from the maps `readiness` and `rule-members`, which every release obeys.
 @NullMarked
 package tocsin.server.member.health;
 

@@ -42,7 +42,7 @@ final class CpuShortage implements Detector {
     CpuShortage(EventLoop loop, Supplier<OptionalInt> limit) {
         this.loop = loop;
         this.limit = limit;
-        loop.surely(this::measure);
+        loop.executeUnbounded(this::measure);
     }
 
     private void measure() {

@@ -89,7 +89,7 @@ public final class ProblemsPart {
             MemberSettings settings,
             Environment environment) {
         return new AlarmOutlet(
-                new ProblemMonitor.Parts(
+                new ProblemMonitor.Dependencies(
                         pipeline.loop(),
                         pipeline.pipeline(),
                         pipeline.onCallHost(),
@@ -130,7 +130,7 @@ public final class ProblemsPart {
                     try {
                         while (true) {
                             List<Problem> found = detectors.find(environment.clock().instant());
-                            loop.surely(() -> monitor.report(found));
+                            loop.executeUnbounded(() -> monitor.report(found));
                             environment.sleep(Detectors.INTERVAL);
                         }
                     } catch (InterruptedException _) {
@@ -141,7 +141,7 @@ public final class ProblemsPart {
 
     /// Begins to raise alerts.
     public void start() {
-        loop.surely(monitor::start);
+        loop.executeUnbounded(monitor::start);
     }
 
     public List<ListedProblem> current() {

@@ -141,7 +141,7 @@ final class RuleAlertQueue {
         EventLoop.Timer timeout = loop.after(BATCH_TIMEOUT, () -> finished.complete(null));
         var _ =
                 finished.thenRun(() ->
-                        loop.surely(() -> {
+                        loop.executeUnbounded(() -> {
                             timeout.cancel();
                             long pause =
                                     byName.isEmpty()

@@ -70,28 +70,28 @@ public final class RuleAlertSink implements AlertSink {
     /// The pipeline knows whether the later incident has been notified.
     @Override
     public void acceptOvertaken(List<Alert> incidents) {
-        handSurely(incidents, queue::addMissed);
+        handUnbounded(incidents, queue::addMissed);
     }
 
     @Override
     public void held(List<Alert> alerts) {
-        handSurely(alerts, pipeline.pipeline()::hold);
+        handUnbounded(alerts, pipeline.pipeline()::hold);
     }
 
     @Override
     public void foundLate(List<Alert> alerts) {
-        handSurely(alerts, pipeline.pipeline()::foundLate);
+        handUnbounded(alerts, pipeline.pipeline()::foundLate);
     }
 
     @Override
     public void rewound(List<Alert> incidents) {
-        handSurely(incidents, pipeline.pipeline()::rewound);
+        handUnbounded(incidents, pipeline.pipeline()::rewound);
     }
 
-    private void handSurely(List<Alert> alerts, Consumer<List<Alert>> to) {
+    private void handUnbounded(List<Alert> alerts, Consumer<List<Alert>> to) {
         if (own.get().outgoing().alerting().ownPipeline()) {
             List<Alert> labelled = labelled(own.get(), alerts);
-            pipeline.loop().surely(() -> to.accept(labelled));
+            pipeline.loop().executeUnbounded(() -> to.accept(labelled));
         }
     }
 

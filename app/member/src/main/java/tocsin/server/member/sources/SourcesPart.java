@@ -156,7 +156,7 @@ public final class SourcesPart {
         var stored = new CompletableFuture<List<Alert>>();
         with.pipeline()
                 .loop()
-                .surely(() ->
+                .executeUnbounded(() ->
                         stored.complete(
                                 with.pipeline()
                                         .pipeline()

@@ -23,7 +23,7 @@ public record Episode(Labels labels, Instant start, Optional<Instant> end, boole
                 .filter(other -> other.endedAround(start))
                 .filter(other ->
                         other.labels.get(Labels.ALERT_NAME).equals(alert.get(Labels.ALERT_NAME)))
-                .filter(other -> Words.differing(alert, other.labels).size() == 1)
+                .filter(other -> ShortForms.differing(alert, other.labels).size() == 1)
                 .min(
                         Comparator.comparing(
                                 other -> Duration.between(start, other.end.orElseThrow()).abs()));

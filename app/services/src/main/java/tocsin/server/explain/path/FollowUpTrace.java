@@ -5,7 +5,7 @@ import tocsin.history.Event;
 import tocsin.notify.Integration;
 import tocsin.pipeline.Explanation;
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Says why no repeat or resolved notification has followed an alert's last notification.
 record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes) {
-    Optional<Finding> finding() {
+    Optional<PathLine> finding() {
         List<Event> pages = alert.latest().stream().filter(alert::isPage).toList();
         if (pages.isEmpty()) {
             return Optional.empty();
@@ -46,11 +46,11 @@ record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> ro
         }
         return alert.stored().stream()
                 .flatMap(found -> found.ways().stream())
-                .flatMap(route -> route.ears().stream())
+                .flatMap(route -> route.integrations().stream())
                 .filter(each ->
                         each.place().equals(page.receiver())
                                 && each.reason() == Reason.RESOLUTION_NOT_SENT)
-                .map(Explanation.Ear::why)
+                .map(Explanation.IntegrationStatus::why)
                 .findFirst();
     }
 
@@ -65,7 +65,7 @@ record FollowUpTrace(RunningConfig config, TracedAlert alert, List<RoutePath> ro
     }
 
     /// Empty until a flush has passed without a notification.
-    private Optional<Finding> unrepeated(Event page) {
+    private Optional<PathLine> unrepeated(Event page) {
         if (alert.isMuted()
                 || alert.latest().stream()
                         .anyMatch(each -> each.kind() == Event.Kind.ACKNOWLEDGED)) {

@@ -5,7 +5,7 @@ import static tocsin.duration.DurationText.format;
 import tocsin.labels.Labels;
 import tocsin.problem.AlarmLabels;
 import tocsin.routing.Route;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import java.util.Optional;
 record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others) {
     private static final int MAX_COMPARED = 500;
 
-    List<Finding> findings(RoutePath path) {
+    List<PathLine> findings(RoutePath path) {
         Route route = path.route();
         if (!config.shows(path) || config.reach().discards(route.receiver())) {
             return List.of();
@@ -41,12 +41,12 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                                         setting(route),
                                         route.groupBy().all()
                                                 ? "a group of its own"
-                                                : "the group " + Words.cut(group.toString())));
+                                                : "the group " + ShortForms.cut(group.toString())));
         text.append(
                 members.isEmpty()
                         ? ""
                         : ", with "
-                                + Words.alert(members.getFirst())
+                                + ShortForms.alert(members.getFirst())
                                 + (members.size() == 1
                                         ? ""
                                         : " and "
@@ -60,7 +60,7 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
         List<String> missing =
                 route.groupBy().names().stream().filter(name -> !alert.labels().has(name)).toList();
         if (!missing.isEmpty()) {
-            text.append("; it has no label ").append(Words.some(missing));
+            text.append("; it has no label ").append(ShortForms.some(missing));
         }
         text.append(
                 " (group_wait: %s, group_interval: %s, repeat_interval: %s)"
@@ -90,14 +90,14 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
         return findings;
     }
 
-    private Finding weighed(
-            Finding decision, Route route, List<Labels> members, List<String> missing) {
+    private PathLine weighed(
+            PathLine decision, Route route, List<Labels> members, List<String> missing) {
         if (members.isEmpty()) {
             return decision;
         }
         List<String> differing =
                 members.stream()
-                        .flatMap(each -> Words.differing(alert.labels(), each).stream())
+                        .flatMap(each -> ShortForms.differing(alert.labels(), each).stream())
                         .distinct()
                         .sorted()
                         .toList();
@@ -107,10 +107,10 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                 "%s joins alerts that differ in %s%s"
                         .formatted(
                                 setting(route),
-                                Words.some(differing),
+                                ShortForms.some(differing),
                                 missing.isEmpty()
                                         ? ""
-                                        : " and have no label " + Words.some(missing)));
+                                        : " and have no label " + ShortForms.some(missing)));
     }
 
     private boolean takes(Labels other, Route route) {
@@ -126,7 +126,7 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
     }
 
     /// The most similar alert of the same name in another group of the route.
-    private Optional<Finding> apart(Route route) {
+    private Optional<PathLine> apart(Route route) {
         Labels own = alert.labels();
         Labels group = route.groupBy().of(own);
         return others.stream()
@@ -135,21 +135,21 @@ record GroupTrace(RunningConfig config, TracedAlert alert, List<Episode> others)
                 .filter(each -> each.get(Labels.ALERT_NAME).equals(own.get(Labels.ALERT_NAME)))
                 .limit(MAX_COMPARED)
                 .filter(each -> !route.groupBy().of(each).equals(group) && takes(each, route))
-                .min(Comparator.comparingInt(each -> Words.differing(own, each).size()))
+                .min(Comparator.comparingInt(each -> ShortForms.differing(own, each).size()))
                 .map(other -> apart(route, other));
     }
 
-    private Finding apart(Route route, Labels other) {
+    private PathLine apart(Route route, Labels other) {
         String labels =
-                Words.some(
-                        Words.differing(
+                ShortForms.some(
+                        ShortForms.differing(
                                 route.groupBy().of(alert.labels()), route.groupBy().of(other)));
         boolean isTwin =
-                route.groupBy().all() || Words.differing(alert.labels(), other).size() == 1;
+                route.groupBy().all() || ShortForms.differing(alert.labels(), other).size() == 1;
         return Stage.GROUP
                 .decided(
                         "The alert %s is notified separately, because it differs in %s and the route has %s"
-                                .formatted(Words.alert(other), labels, setting(route)))
+                                .formatted(ShortForms.alert(other), labels, setting(route)))
                 .weighing(
                         isTwin ? Weight.POSSIBLE : Weight.ORDINARY,
                         "alerts that differ in %s are notified separately (%s)"

@@ -15,7 +15,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.reason.Description;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
     /// For each rule, among the sources with the fewest differing labels.
     private static final int MAX_COMPARED = 200;
 
-    Stream<Finding> applied() {
+    Stream<PathLine> applied() {
         Labels target = alert.labels();
         return labelsOf(alert.inhibitedBy())
                 .flatMap(source ->
@@ -45,13 +45,13 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                 .filter(each -> ids.contains(each.fingerprint()));
     }
 
-    private Finding applied(InhibitRule rule, Labels source) {
+    private PathLine applied(InhibitRule rule, Labels source) {
         String equal = whatIsEqual(rule, alert.labels());
         boolean isWide = rule.equal().stream().noneMatch(alert.labels()::has);
         return Stage.MUTING
                 .decided(
                         "%s applies, with the source %s: %s"
-                                .formatted(name(rule), Words.alert(source), equal))
+                                .formatted(name(rule), ShortForms.alert(source), equal))
                 .weighing(isWide ? Weight.POSSIBLE : Weight.ORDINARY, equal);
     }
 
@@ -61,13 +61,13 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         }
         return rule.equal().stream()
                 .map(label ->
-                        Words.label(target, label)
+                        ShortForms.label(target, label)
                                 + (target.has(label) ? "" : ", which counts as equal"))
                 .collect(joining(" and ", "both have ", ""));
     }
 
     /// Says why an alert is not inhibited although a rule applies to it, if it is in a cycle.
-    Stream<Finding> chosen() {
+    Stream<PathLine> chosen() {
         Labels own = alert.labels();
         Instant at = alert.decidedAt();
         if (!alert.inhibitedBy().isEmpty()
@@ -84,7 +84,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return inhibitor.cycle(own, at).stream().map(this::chosen);
     }
 
-    private Finding chosen(Cycle cycle) {
+    private PathLine chosen(Cycle cycle) {
         List<Labels> rivals =
                 cycle.members().stream()
                         .map(Alert::labels)
@@ -94,7 +94,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         return Stage.MUTING.decided(
                 "The alert and %s%s inhibit each other. One alert of such a cycle is sent: the most severe, then the oldest, for as long as it fires"
                         .formatted(
-                                Words.alert(rivals.getFirst()),
+                                ShortForms.alert(rivals.getFirst()),
                                 rivals.size() > 1 ? " and " + (rivals.size() - 1) + " more" : ""));
     }
 
@@ -174,14 +174,14 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
     }
 
     /// An alert that this one inhibits, which surprises whoever has swapped the sides of a rule.
-    Optional<Finding> asSource() {
+    Optional<PathLine> asSource() {
         return config.inhibitRules().stream()
                 .filter(rule -> rule.isSource(alert.labels()) && !rule.isTarget(alert.labels()))
                 .flatMap(rule -> asSource(rule, alert.decidedAt()).stream())
                 .findFirst();
     }
 
-    private Optional<Finding> asSource(InhibitRule rule, Instant at) {
+    private Optional<PathLine> asSource(InhibitRule rule, Instant at) {
         List<String> common = rule.common(alert.labels());
         return others.stream()
                 .filter(each ->
@@ -196,7 +196,7 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
                                         name(rule)
                                                 + " has the alert as its source and not its target,"
                                                 + " so it inhibits "
-                                                + Words.alert(other.labels()))
+                                                + ShortForms.alert(other.labels()))
                                 .weighing(
                                         Weight.ORDINARY,
                                         "as the source of an inhibition, it inhibits "
@@ -217,15 +217,15 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
         }
         unmet.addAll(own);
         for (String label :
-                Words.differing(source.retain(rule.equal()), target.retain(rule.equal()))) {
+                ShortForms.differing(source.retain(rule.equal()), target.retain(rule.equal()))) {
             unmet.add(
                     new Unmet(
                             "%s must be equal, and %s has %s while the alert has %s"
                                     .formatted(
                                             label,
                                             name,
-                                            Words.label(source, label),
-                                            Words.label(target, label)),
+                                            ShortForms.label(source, label),
+                                            ShortForms.label(target, label)),
                             source.has(label) != target.has(label)
                                     || SimilarNames.areAlike(
                                             source.get(label), target.get(label))));
@@ -279,6 +279,9 @@ record InhibitionTrace(RunningConfig config, TracedAlert alert, List<Episode> ot
     }
 
     static String sides(InhibitRule rule) {
-        return "of " + Words.matchers(rule.target()) + " by " + Words.matchers(rule.source());
+        return "of "
+                + ShortForms.matchers(rule.target())
+                + " by "
+                + ShortForms.matchers(rule.source());
     }
 }

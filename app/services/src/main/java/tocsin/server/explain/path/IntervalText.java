@@ -74,7 +74,7 @@ final class IntervalText {
     static String of(List<TimeInterval> parts) {
         return parts.isEmpty()
                 ? "never"
-                : Words.cut(parts.stream().map(IntervalText::of).collect(joining("; or ")));
+                : ShortForms.cut(parts.stream().map(IntervalText::of).collect(joining("; or ")));
     }
 
     private static String of(TimeInterval interval) {

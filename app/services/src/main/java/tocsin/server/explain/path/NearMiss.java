@@ -2,7 +2,7 @@ package tocsin.server.explain.path;
 
 import static java.util.stream.Collectors.joining;
 
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.util.Comparator;
 import java.util.List;
@@ -44,7 +44,7 @@ record NearMiss(String subject, List<Unmet> unmet, int held, boolean isAimed) {
     }
 
     /// The nearest few, where equally near ones keep their order.
-    static List<Finding> closest(Stage stage, Stream<NearMiss> candidates) {
+    static List<PathLine> closest(Stage stage, Stream<NearMiss> candidates) {
         return candidates
                 .filter(NearMiss::isNear)
                 .distinct()

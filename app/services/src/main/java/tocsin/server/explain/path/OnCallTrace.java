@@ -27,7 +27,7 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
                 .flatMap(name -> config.roster(name).stream());
     }
 
-    Stream<Finding> findings(RoutePath path) {
+    Stream<PathLine> findings(RoutePath path) {
         Instant at = alert.decidedAt();
         return rosters(path.route().receiver(), at)
                 .flatMap(roster ->
@@ -43,7 +43,7 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
                                         .stream()));
     }
 
-    private static Finding decision(Roster roster, Instant at) {
+    private static PathLine decision(Roster roster, Instant at) {
         String people =
                 roster.at(at).entrySet().stream()
                         .map(each ->
@@ -120,10 +120,10 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
                                 && each.endsAt().plus(NEAR).isAfter(at))
                 .flatMap(each ->
                         whyNot(roster, each, at)
-                                .map(why ->
+                                .map(reason ->
                                         new NearMiss(
                                                 "The " + name(each),
-                                                List.of(new Unmet(why, false)),
+                                                List.of(new Unmet(reason, false)),
                                                 2))
                                 .stream());
     }
@@ -138,7 +138,7 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
                                 override.createdBy().isBlank()
                                         ? "override that "
                                         : "override by "
-                                                + Words.cut(override.createdBy())
+                                                + ShortForms.cut(override.createdBy())
                                                 + " that ",
                                 ""));
     }

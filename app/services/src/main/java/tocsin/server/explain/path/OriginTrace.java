@@ -9,7 +9,7 @@ import tocsin.history.Rejection;
 import tocsin.history.RejectionRecorder;
 import tocsin.labels.Labels;
 import tocsin.reason.Reason;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ record OriginTrace(TracedAlert alert, List<Episode> others, EventStore history) 
 
     private static final int MAX_REFUSALS = 10_000;
 
-    List<Finding> findings() {
+    List<PathLine> findings() {
         return Stream.of(
                         posted(),
                         expired(),
@@ -32,14 +32,14 @@ record OriginTrace(TracedAlert alert, List<Episode> others, EventStore history) 
                 .toList();
     }
 
-    private Optional<Finding> posted() {
+    private Optional<PathLine> posted() {
         if (alert.latest().stream().noneMatch(TracedAlert::isPosting)) {
             return Optional.empty();
         }
         String posted =
                 "It was posted to the API, and not raised by a rule here"
                         + alert.stored()
-                                .flatMap(found -> Words.generator(found.alert().alert()))
+                                .flatMap(found -> ShortForms.generator(found.alert().alert()))
                                 .map(host -> "; its rule runs on " + host)
                                 .orElse("");
         return alert.current()
@@ -56,7 +56,7 @@ record OriginTrace(TracedAlert alert, List<Episode> others, EventStore history) 
                 .or(() -> Optional.of(Stage.ALERT.decided(posted)));
     }
 
-    private Optional<Finding> expired() {
+    private Optional<PathLine> expired() {
         if (!alert.hasExpired()) {
             return Optional.empty();
         }
@@ -95,11 +95,11 @@ record OriginTrace(TracedAlert alert, List<Episode> others, EventStore history) 
         Labels own = alert.labels();
         return Episode.replacedBy(own, alert.start(), others)
                 .map(other -> {
-                    String label = Words.differing(own, other.labels()).getFirst();
+                    String label = ShortForms.differing(own, other.labels()).getFirst();
                     return "With %s, it is another alert than the one with %s that ended at %s"
                             .formatted(
-                                    Words.label(own, label),
-                                    Words.label(other.labels(), label),
+                                    ShortForms.label(own, label),
+                                    ShortForms.label(other.labels(), label),
                                     time(other.end().orElseThrow()));
                 });
     }

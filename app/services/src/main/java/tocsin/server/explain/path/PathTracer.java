@@ -11,7 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.reason.Description;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.util.Comparator;
 import java.util.HashSet;
@@ -40,7 +40,7 @@ public record PathTracer(
     /// The findings of all stages, in their order.
     ///
     /// @param outsideScope names the routes of other teams that would otherwise match
-    public record Trace(List<Finding> findings, Optional<String> outsideScope) {
+    public record Trace(List<PathLine> findings, Optional<String> outsideScope) {
         /// That of an alert that never entered the pipeline.
         public static final Trace NONE = new Trace(List.of(), Optional.empty());
     }
@@ -74,7 +74,7 @@ public record PathTracer(
         var silences = new SilenceTrace(config, alert);
         var sends = new SendTrace(this, alert, routes, changes);
         List<Description> ended = sends.endedMutings();
-        List<Finding> applied =
+        List<PathLine> applied =
                 Stream.of(
                                 inhibitions.applied(),
                                 inhibitions.chosen(),
@@ -110,9 +110,9 @@ public record PathTracer(
                 changes.stream().anyMatch(each -> each.at().isAfter(alert.decidedAt()));
         return new Trace(
                 findings.stream()
-                        .sorted(Comparator.comparing(Finding::stage))
+                        .sorted(Comparator.comparing(PathLine::stage))
                         .map(each ->
-                                isOutdated && each.kind() == Finding.Kind.NEAR_MISS
+                                isOutdated && each.kind() == PathLine.Kind.NEAR_MISS
                                         ? each.leading(false)
                                         : each)
                         .toList(),
@@ -160,7 +160,7 @@ public record PathTracer(
                         history.newest(EventQuery.ALL.alerts(Set.of(alert)).labels(List.of()))
                                 .map(each -> each.event().labels())
                                 .findFirst())
-                .map(Words::alert)
+                .map(ShortForms::alert)
                 .orElse("another alert");
     }
 }

@@ -38,7 +38,7 @@ record RoutePath(List<Route> routes) {
     String levels() {
         return routes.stream()
                 .skip(1)
-                .map(each -> Words.matchers(each.matchers()))
+                .map(each -> ShortForms.matchers(each.matchers()))
                 .collect(joining(" > "));
     }
 }

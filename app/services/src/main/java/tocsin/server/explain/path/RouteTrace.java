@@ -10,7 +10,7 @@ import tocsin.labels.Matcher;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.problem.AlarmLabels;
 import tocsin.routing.Route;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -110,8 +110,8 @@ final class RouteTrace {
                         .isPresent();
     }
 
-    List<Finding> findings() {
-        var findings = new ArrayList<Finding>();
+    List<PathLine> findings() {
+        var findings = new ArrayList<PathLine>();
         TracedAlert.last(formerGroups(), _ -> true)
                 .ifPresent(former ->
                         findings.add(
@@ -119,9 +119,9 @@ final class RouteTrace {
                                         "The routing has changed: at %s the alert joined the group %s of %s, and now it matches the %s"
                                                 .formatted(
                                                         time(former.at()),
-                                                        Words.cut(former.group()),
+                                                        ShortForms.cut(former.group()),
                                                         former.receiver(),
-                                                        Words.some(
+                                                        ShortForms.some(
                                                                 taken.stream()
                                                                         .map(RoutePath::name)
                                                                         .toList())))));
@@ -228,7 +228,7 @@ final class RouteTrace {
     }
 
     /// Gives the decision for the first route the words that a verdict has for all.
-    private Finding weighed(Finding decision, RoutePath path) {
+    private PathLine weighed(PathLine decision, RoutePath path) {
         if (!path.equals(taken.getFirst())) {
             return decision;
         }
@@ -315,7 +315,9 @@ final class RouteTrace {
                         .filter(name -> !labels.has(name))
                         .reduce((first, next) -> first + " or " + next);
         return Stream.concat(
-                        names.stream().filter(labels::has).map(name -> Words.label(labels, name)),
+                        names.stream()
+                                .filter(labels::has)
+                                .map(name -> ShortForms.label(labels, name)),
                         absent.map(text -> "no label " + text).stream())
                 .reduce((first, next) -> first + " and " + next);
     }
@@ -357,8 +359,8 @@ final class RouteTrace {
                         text.append(
                                 "; %s holds, because the alert has %s"
                                         .formatted(
-                                                Words.cut(each.toString()),
-                                                Words.label(alert.labels(), each.name()))));
+                                                ShortForms.cut(each.toString()),
+                                                ShortForms.label(alert.labels(), each.name()))));
         if (config.shows(path)
                 && path.route()
                         .receiver()
@@ -408,10 +410,10 @@ final class RouteTrace {
                         "%s has %s, and only that keeps it from the routes of %s"
                                 .formatted(
                                         DeliveryStatus.name(alert.labels()),
-                                        Words.label(
+                                        ShortForms.label(
                                                 alert.labels(),
                                                 first.scope().orElseThrow().label()),
-                                        Words.some(
+                                        ShortForms.some(
                                                 files.stream()
                                                         .map(each ->
                                                                 each.file()

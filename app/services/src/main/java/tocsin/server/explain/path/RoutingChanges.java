@@ -15,7 +15,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.reason.Reason;
 
@@ -58,7 +58,8 @@ public final class RoutingChanges {
 
     /// Notes the routing in force, and records how it differs from the last. Calls must not
     /// overlap.
-    public void loaded(PipelineConfig pipeline, Reach reach, List<RoutingFragment> fragments) {
+    public void loaded(
+            PipelineConfig pipeline, ReceiverGraph reach, List<RoutingFragment> fragments) {
         var current =
                 RoutingItem.of(
                         new RunningConfig(
@@ -95,7 +96,7 @@ public final class RoutingChanges {
     private static Optional<Event> event(RoutingItem item, String change, Instant at) {
         String matchers =
                 item.matchers().stream().map(Matcher::toString).collect(joining(",", "{", "}"));
-        Labels labels = MARK.with(TYPE, item.type().name()).with(NAME, Words.cut(item.name()));
+        Labels labels = MARK.with(TYPE, item.type().name()).with(NAME, ShortForms.cut(item.name()));
         return Optional.of(
                         new Event(
                                 at,
@@ -121,7 +122,7 @@ public final class RoutingChanges {
     /// The changes that concern an alert, newest first. Later ones count too, because today's
     /// configuration explains the past.
     static List<Event> concerning(
-            TracedAlert alert, List<RoutePath> routes, EventStore history, Reach reach) {
+            TracedAlert alert, List<RoutePath> routes, EventStore history, ReceiverGraph reach) {
         Set<String> receivers = new HashSet<>();
         Set<String> intervals = new HashSet<>();
         routes.stream()

@@ -5,7 +5,7 @@ import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Roster;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.routing.Route;
@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 /// @param scope the reader's
 public record RunningConfig(
         PipelineConfig pipeline,
-        Reach reach,
+        ReceiverGraph reach,
         List<Roster> rosters,
         List<Silence> silences,
         List<RoutingFragment> fragments,

@@ -13,7 +13,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.reason.Description;
 import tocsin.replica.Replication;
 import tocsin.routing.Route;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 import tocsin.silence.Silence;
 
 import java.time.Duration;
@@ -70,7 +70,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
     }
 
     /// Newest first.
-    List<Finding> findings() {
+    List<PathLine> findings() {
         return Stream.concat(failedTemplates(alert.latest()), sends().map(this::explain)).toList();
     }
 
@@ -104,7 +104,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
     }
 
     /// The integrations whose last message lacked the output of a template.
-    private static Stream<Finding> failedTemplates(List<Event> events) {
+    private static Stream<PathLine> failedTemplates(List<Event> events) {
         var errors = new LinkedHashMap<String, String>();
         for (Event event : events) {
             if (event.description() instanceof Detail.Sent sent) {
@@ -122,7 +122,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 .weighing(Weight.DECISIVE));
     }
 
-    private Finding explain(Send send) {
+    private PathLine explain(Send send) {
         List<String> changes =
                 Stream.of(
                                 newIncident(send),
@@ -156,7 +156,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
         }
         String cause = String.join(", and ", causes);
         String again = send.previous().isPresent() ? " again" : "";
-        Finding finding =
+        PathLine finding =
                 Stage.NOTIFICATION.triggered(
                         "It went to %s%s because %s%s"
                                 .formatted(
@@ -565,11 +565,11 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                         "failed attempts had delayed it since %s (%s)"
                                 .formatted(
                                         time(first.at()),
-                                        Words.cut(DeliveryStats.Failure.of(first).cause())));
+                                        ShortForms.cut(DeliveryStats.Failure.of(first).cause())));
     }
 
     /// An acknowledgement that did not stop the last notification.
-    Stream<Finding> acknowledgement() {
+    Stream<PathLine> acknowledgement() {
         Optional<Event> page = TracedAlert.last(alert.latest(), alert::isPage);
         return page.stream()
                 .flatMap(sent ->
@@ -583,8 +583,8 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                                 .stream());
     }
 
-    private Finding ineffective(Event ack) {
-        String name = "The acknowledgement (" + Words.cut(ack.detail()) + ") ";
+    private PathLine ineffective(Event ack) {
+        String name = "The acknowledgement (" + ShortForms.cut(ack.detail()) + ") ";
         boolean isFormer = ack.at().isBefore(alert.start());
         boolean wasPaged =
                 alert.latest().stream()

@@ -6,9 +6,9 @@ import static tocsin.pipeline.DeliveryStatus.time;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.detail.Detail;
-import tocsin.notify.Delivery;
+import tocsin.notify.SendResult;
 import tocsin.routing.Route;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -32,14 +32,14 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
 
     private static final int MAX_VALUES = 20;
 
-    List<Finding> findings() {
+    List<PathLine> findings() {
         return Stream.of(possibleDuplicates(), changingLabel(), unnoticedReturn())
                 .flatMap(Optional::stream)
                 .toList();
     }
 
     /// Finds attempts that failed, but may have arrived.
-    private Optional<Finding> possibleDuplicates() {
+    private Optional<PathLine> possibleDuplicates() {
         List<Event> doubtful =
                 alert.latest().stream()
                         .takeWhile(event -> !TracedAlert.isEnd(event))
@@ -57,36 +57,36 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
                 doubtful.stream()
                         .filter(event -> event.receiver().equals(last.receiver()))
                         .map(event -> DeliveryStats.Failure.of(event).reason())
-                        .anyMatch(Delivery.Reason.SERVER_ERROR.label()::equals);
+                        .anyMatch(SendResult.FailureReason.SERVER_ERROR.label()::equals);
         String clause =
                 "%s may have got duplicates: %s %s may have arrived"
                         .formatted(
                                 last.receiverName(),
                                 count == 1 ? "an attempt" : count + " attempts",
                                 wasAnswered ? "that ended in an error" : "without an answer");
-        Finding finding =
+        PathLine finding =
                 Stage.NOTIFICATION.triggered(
                         "%s, the last at %s (%s)"
                                 .formatted(
-                                        Words.sentence("the receiver " + clause),
+                                        ShortForms.sentence("the receiver " + clause),
                                         time(last.at()),
-                                        Words.cut(DeliveryStats.Failure.of(last).cause())));
+                                        ShortForms.cut(DeliveryStats.Failure.of(last).cause())));
         boolean isRecent = last.at().plus(RECENT).isAfter(alert.decidedAt());
         return Optional.of(finding.weighing(isRecent ? Weight.SEQUENCE : Weight.POSSIBLE, clause));
     }
 
     /// Follows the alerts back that took each other's place, and differ in the same one label.
-    private Optional<Finding> changingLabel() {
+    private Optional<PathLine> changingLabel() {
         Optional<Episode> previous = Episode.replacedBy(alert.labels(), alert.start(), others);
         if (previous.isEmpty()) {
             return Optional.empty();
         }
-        String label = Words.differing(alert.labels(), previous.get().labels()).getFirst();
+        String label = ShortForms.differing(alert.labels(), previous.get().labels()).getFirst();
         List<Episode> candidates =
                 new ArrayList<>(
                         others.stream()
                                 .filter(other ->
-                                        Words.differing(alert.labels(), other.labels())
+                                        ShortForms.differing(alert.labels(), other.labels())
                                                 .equals(List.of(label)))
                                 .toList());
         var values = new ArrayDeque<>(List.of(alert.labels().get(label)));
@@ -103,12 +103,14 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
                 "its label %s keeps changing, and each value is a new alert".formatted(label);
         String text =
                 "%s (%s). If the label is a measurement, make it an annotation"
-                        .formatted(Words.sentence(clause), Words.cut(String.join(", ", values)));
+                        .formatted(
+                                ShortForms.sentence(clause),
+                                ShortForms.cut(String.join(", ", values)));
         return Optional.of(Stage.ALERT.decided(text).weighing(Weight.SEQUENCE, clause));
     }
 
     /// Finds an alert that ended and fired again before a flush could notify its end.
-    private Optional<Finding> unnoticedReturn() {
+    private Optional<PathLine> unnoticedReturn() {
         Optional<Event> end = TracedAlert.last(alert.earlier(), TracedAlert::isEnd);
         boolean isNewIncident =
                 alert.latest().stream()
@@ -129,7 +131,9 @@ record SequenceTrace(TracedAlert alert, List<RoutePath> routes, List<Episode> ot
                 String text =
                         "%s: it ended at %s, and was back at %s"
                                 .formatted(
-                                        Words.sentence(clause), time(endedAt), time(alert.start()));
+                                        ShortForms.sentence(clause),
+                                        time(endedAt),
+                                        time(alert.start()));
                 return Optional.of(Stage.GROUP.decided(text).weighing(Weight.SEQUENCE, clause));
             }
         }

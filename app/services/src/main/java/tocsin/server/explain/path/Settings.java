@@ -21,9 +21,9 @@ public final class Settings {
                                 "%s from %s to %s"
                                         .formatted(
                                                 key,
-                                                Words.cut(from.getOrDefault(key, "none")),
-                                                Words.cut(to.getOrDefault(key, "none"))))
+                                                ShortForms.cut(from.getOrDefault(key, "none")),
+                                                ShortForms.cut(to.getOrDefault(key, "none"))))
                         .toList();
-        return Optional.of(Words.some(changes)).filter(_ -> !changes.isEmpty());
+        return Optional.of(ShortForms.some(changes)).filter(_ -> !changes.isEmpty());
     }
 }

@@ -6,7 +6,7 @@ import tocsin.history.detail.Detail;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.reason.Description;
-import tocsin.server.explain.path.Finding.Weight;
+import tocsin.server.explain.path.PathLine.Weight;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.Silence;
 
@@ -29,7 +29,7 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
     /// Includes the neighbouring windows of a weekly silence.
     private static final Duration FAR = Duration.ofDays(7);
 
-    Stream<Finding> applied() {
+    Stream<PathLine> applied() {
         List<String> ids = alert.silencedBy();
         return config.silences().stream()
                 .filter(each -> ids.contains(each.id()))
@@ -37,8 +37,8 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
                 .map(this::applied);
     }
 
-    private Finding applied(Silence silence) {
-        String matchers = Words.matchers(silence.matchers());
+    private PathLine applied(Silence silence) {
+        String matchers = ShortForms.matchers(silence.matchers());
         boolean wasLate = silence.startsAt().isAfter(alert.decidedAt());
         return Stage.MUTING
                 .decided(
@@ -135,11 +135,11 @@ record SilenceTrace(RunningConfig config, TracedAlert alert) {
     static String name(Silence silence) {
         String recurring = silence.annotations().get(RecurringEntry.NAME_ANNOTATION);
         return recurring != null
-                ? "The window of the recurring silence " + Words.cut(recurring)
+                ? "The window of the recurring silence " + ShortForms.cut(recurring)
                 : "The silence "
                         + silence.id()
                         + (silence.createdBy().isBlank()
                                 ? ""
-                                : " by " + Words.cut(silence.createdBy()));
+                                : " by " + ShortForms.cut(silence.createdBy()));
     }
 }

@@ -20,26 +20,26 @@ public enum Stage {
 
     /// The name for people.
     public String title() {
-        return Words.sentence(word().replace('-', ' '));
+        return ShortForms.sentence(word().replace('-', ' '));
     }
 
     /// What this stage decided.
-    public Finding decided(String text) {
-        return new Finding(this, Finding.Kind.DECISION, text);
+    public PathLine decided(String text) {
+        return new PathLine(this, PathLine.Kind.DECISION, text);
     }
 
     /// What nearly applied at this stage.
-    public Finding missed(String text) {
-        return new Finding(this, Finding.Kind.NEAR_MISS, text);
+    public PathLine missed(String text) {
+        return new PathLine(this, PathLine.Kind.NEAR_MISS, text);
     }
 
     /// Why this stage caused a notification.
-    public Finding triggered(String text) {
-        return new Finding(this, Finding.Kind.TRIGGER, text);
+    public PathLine triggered(String text) {
+        return new PathLine(this, PathLine.Kind.TRIGGER, text);
     }
 
     /// How the configuration of this stage differs from an earlier or a written one.
-    public Finding differs(String text) {
-        return new Finding(this, Finding.Kind.DIFFERENCE, text);
+    public PathLine differs(String text) {
+        return new PathLine(this, PathLine.Kind.DIFFERENCE, text);
     }
 }

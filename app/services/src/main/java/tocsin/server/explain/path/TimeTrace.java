@@ -4,8 +4,8 @@ import static tocsin.pipeline.DeliveryStatus.time;
 
 import tocsin.history.Event;
 import tocsin.routing.Route;
-import tocsin.server.explain.path.Finding.Weight;
-import tocsin.silence.Schedule;
+import tocsin.server.explain.path.PathLine.Weight;
+import tocsin.silence.SilenceWindows;
 import tocsin.timeinterval.TimeInterval;
 
 import java.time.Duration;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes) {
     private static final Duration HORIZON = Duration.ofDays(35);
 
-    Stream<Finding> applied() {
+    Stream<PathLine> applied() {
         Instant at =
                 alert.current().isPresent()
                         ? alert.at()
@@ -42,7 +42,7 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                                         .map(name -> decided(muted(path, name, at), name, true))));
     }
 
-    private Finding decided(String text, String name, boolean mutes) {
+    private PathLine decided(String text, String name, boolean mutes) {
         return Stage.MUTING
                 .decided(text)
                 .weighing(
@@ -114,8 +114,8 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
                             new Unmet(
                                     "it is set on the parent route %s, and the child %s does not inherit time intervals"
                                             .formatted(
-                                                    Words.matchers(parent.matchers()),
-                                                    Words.matchers(own.matchers())),
+                                                    ShortForms.matchers(parent.matchers()),
+                                                    ShortForms.matchers(own.matchers())),
                                     true));
             parent.muteTimeIntervals().stream()
                     .filter(name -> contains(name, at) && !own.muteTimeIntervals().contains(name))
@@ -142,8 +142,8 @@ record TimeTrace(RunningConfig config, TracedAlert alert, List<RoutePath> routes
         return parts(name).stream().anyMatch(each -> each.contains(at));
     }
 
-    private Optional<Schedule.Window> window(String name, Instant at) {
-        return new Schedule(parts(name)).windows(at, HORIZON).findFirst();
+    private Optional<SilenceWindows.Window> window(String name, Instant at) {
+        return new SilenceWindows(parts(name)).windows(at, HORIZON).findFirst();
     }
 
     private String describe(String name) {

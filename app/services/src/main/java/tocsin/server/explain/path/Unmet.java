@@ -41,7 +41,7 @@ record Unmet(String text, boolean isSlight) {
     }
 
     private static boolean isTooCostly(Matcher matcher, Labels labels) {
-        return matcher.mostSteps(labels.get(matcher.name())) > MAX_STEPS;
+        return matcher.maxSteps(labels.get(matcher.name())) > MAX_STEPS;
     }
 
     /// Says how the explained alert fails a matcher.
@@ -61,9 +61,9 @@ record Unmet(String text, boolean isSlight) {
         return new Unmet(
                 "it needs %s and %s has %s%s"
                         .formatted(
-                                Words.cut(failed.toString()),
+                                ShortForms.cut(failed.toString()),
                                 holder,
-                                Words.label(labels, failed.name()),
+                                ShortForms.label(labels, failed.name()),
                                 hint.filter(text -> !text.isEmpty())
                                         .map(text -> " (" + text + ")")
                                         .orElse("")),
@@ -117,6 +117,6 @@ record Unmet(String text, boolean isSlight) {
                 .filter(name ->
                         !labels.has(failed.name()) || SimilarNames.areAlike(name, failed.name()))
                 .findFirst()
-                .map(name -> "but " + Words.label(labels, name));
+                .map(name -> "but " + ShortForms.label(labels, name));
     }
 }

@@ -6,8 +6,8 @@ import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.shadow.rules.AlertPair.State;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
-import tocsin.server.shadow.rules.Finding.Subject;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Subject;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -51,7 +51,7 @@ final class AlertComparison {
 
     AlertComparison(FindingLog log) {
         this.log = log;
-        for (Finding finding : log.current(Subject.ALERT)) {
+        for (ComparisonResult finding : log.current(Subject.ALERT)) {
             var episode = new Episode(finding.since());
             episode.disagreesSince = finding.result() == Result.MATCHING ? null : finding.since();
             episodes.put(finding.labels(), episode);
@@ -123,7 +123,7 @@ final class AlertComparison {
             episode.firedHere |= pair.ourState() == State.FIRING;
             boolean awaitsSamples = awaitsSamples(pair);
             episode.firedThere |= pair.theirState() == State.FIRING && !awaitsSamples;
-            Optional<Finding> known = log.current(Subject.ALERT, key);
+            Optional<ComparisonResult> known = log.current(Subject.ALERT, key);
             if (pair.ourState() == pair.theirState()) {
                 agree(key, pair, episode, known);
                 return;
@@ -138,7 +138,7 @@ final class AlertComparison {
                 differ(key, pair, episode, since, known);
             } else if (known.isEmpty()) {
                 log.put(
-                        Finding.open(
+                        ComparisonResult.open(
                                 Subject.ALERT,
                                 key,
                                 Result.UNDECIDED,
@@ -155,7 +155,8 @@ final class AlertComparison {
                     && round.targets(ours, theirs.get().server()).areAwaited();
         }
 
-        private void agree(Labels key, AlertPair pair, Episode episode, Optional<Finding> known) {
+        private void agree(
+                Labels key, AlertPair pair, Episode episode, Optional<ComparisonResult> known) {
             episode.disagreesSince = null;
             episode.nextDiagnosis = Instant.MIN;
             Server server = pair.theirs().flatMap(AlertPair.Side::from).orElseThrow().server();
@@ -172,7 +173,7 @@ final class AlertComparison {
                                         + (own.isEmpty() ? "Tocsin" : "the server")
                                         + " drop it.");
                 log.put(
-                        Finding.open(
+                        ComparisonResult.open(
                                 Subject.ALERT,
                                 key,
                                 own.isEmpty() ? Result.MISSING : Result.EXTRA,
@@ -186,8 +187,9 @@ final class AlertComparison {
                     .ifPresent(finding -> log.end(finding.as(Result.LATE, caughtUp(finding)), now));
             log.put(
                     own.equals(theirs)
-                            ? Finding.open(Subject.ALERT, key, Result.MATCHING, Cause.NONE, now)
-                            : Finding.open(
+                            ? ComparisonResult.open(
+                                    Subject.ALERT, key, Result.MATCHING, Cause.NONE, now)
+                            : ComparisonResult.open(
                                     Subject.ALERT,
                                     key,
                                     Result.DIFFERENT,
@@ -196,7 +198,7 @@ final class AlertComparison {
                     now);
         }
 
-        private Cause caughtUp(Finding finding) {
+        private Cause caughtUp(ComparisonResult finding) {
             return finding.cause()
                     .after(
                             "Tocsin caught up after "
@@ -209,13 +211,14 @@ final class AlertComparison {
                 AlertPair pair,
                 Episode episode,
                 Instant since,
-                Optional<Finding> known) {
+                Optional<ComparisonResult> known) {
             Result result =
                     pair.ourState().compareTo(pair.theirState()) > 0
                             ? Result.EXTRA
                             : pair.ourState() == State.PENDING ? Result.LATE : Result.MISSING;
             Optional<Cause> before =
-                    known.filter(finding -> finding.result() == result).map(Finding::cause);
+                    known.filter(finding -> finding.result() == result)
+                            .map(ComparisonResult::cause);
             Cause cause = before.orElse(Round.NOT_EXAMINED);
             if ((before.isEmpty() || !now.isBefore(episode.nextDiagnosis))
                     && diagnosed < FindingLog.MAX_LISTED) {
@@ -233,12 +236,12 @@ final class AlertComparison {
                 }
             }
             diagnosed++;
-            log.put(Finding.open(Subject.ALERT, key, result, cause, since), now);
+            log.put(ComparisonResult.open(Subject.ALERT, key, result, cause, since), now);
         }
 
         /// Handles an alert that neither side has now, and returns whether it is done with.
         boolean conclude(Labels key, Episode episode) {
-            Finding known = log.current(Subject.ALERT, key).orElse(null);
+            ComparisonResult known = log.current(Subject.ALERT, key).orElse(null);
             AlertPair last = episode.last;
             if (known == null) {
                 return true;

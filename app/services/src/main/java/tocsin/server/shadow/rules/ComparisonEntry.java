@@ -33,8 +33,8 @@ public sealed interface ComparisonEntry {
             int position,
             Mode mode,
             Instant since,
-            List<Finding> findings,
-            Map<Finding.Result, Integer> unlisted)
+            List<ComparisonResult> findings,
+            Map<ComparisonResult.Result, Integer> unlisted)
             implements ComparisonEntry {
         Rule writtenAt(Instant time) {
             return new Rule(time, name, position, mode, since, findings, unlisted);

@@ -76,7 +76,7 @@ public final class ComparisonSchema implements MapSchema<String, ComparisonEntry
             out.text(name.file()).text(name.group()).text(name.rule()).flag(name.alerting());
             out.number(rule.position()).text(rule.mode().name()).instant(rule.since());
             out.number(rule.findings().size());
-            for (Finding finding : rule.findings()) {
+            for (ComparisonResult finding : rule.findings()) {
                 out.text(finding.subject().name())
                         .labels(finding.labels())
                         .text(finding.result().name())
@@ -119,11 +119,11 @@ public final class ComparisonSchema implements MapSchema<String, ComparisonEntry
                     unlisted(in));
         }
 
-        private static Finding finding(FieldReader in) {
-            return new Finding(
-                    Finding.Subject.valueOf(in.text()),
+        private static ComparisonResult finding(FieldReader in) {
+            return new ComparisonResult(
+                    ComparisonResult.Subject.valueOf(in.text()),
                     Labels.of(in.texts()),
-                    Finding.Result.valueOf(in.text()),
+                    ComparisonResult.Result.valueOf(in.text()),
                     new Cause(reason(in.text()), in.text()),
                     in.instant(),
                     in.flag() ? Optional.of(in.instant()) : Optional.empty());
@@ -137,10 +137,11 @@ public final class ComparisonSchema implements MapSchema<String, ComparisonEntry
                     .orElse(Cause.Reason.UNKNOWN);
         }
 
-        private static Map<Finding.Result, Integer> unlisted(FieldReader in) {
-            var counts = new EnumMap<Finding.Result, Integer>(Finding.Result.class);
+        private static Map<ComparisonResult.Result, Integer> unlisted(FieldReader in) {
+            var counts =
+                    new EnumMap<ComparisonResult.Result, Integer>(ComparisonResult.Result.class);
             for (int i = in.count(1); i > 0; i--) {
-                counts.put(Finding.Result.valueOf(in.text()), (int) in.number());
+                counts.put(ComparisonResult.Result.valueOf(in.text()), (int) in.number());
             }
             return counts;
         }

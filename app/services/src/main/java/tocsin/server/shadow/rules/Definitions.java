@@ -4,7 +4,7 @@ import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.rules.RuleSpec;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 final class Definitions {
     private Definitions() {}
 
-    static List<Finding> compare(RulePair pair, Labelling local, Set<String> ignored, Instant now) {
+    static List<ComparisonResult> compare(
+            RulePair pair, Labelling local, Set<String> ignored, Instant now) {
         if (pair.ours().isEmpty()) {
             return List.of(
                     finding(
@@ -48,7 +49,7 @@ final class Definitions {
                                     now))
                     : List.of();
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<ComparisonResult>();
         for (RulePair.Theirs theirs : pair.theirs()) {
             Stream.of(
                             expression(ours, theirs),
@@ -71,8 +72,9 @@ final class Definitions {
         return findings;
     }
 
-    private static Finding finding(Result result, Cause cause, Instant now) {
-        return Finding.open(Finding.Subject.RULE, Labels.EMPTY, result, cause, now);
+    private static ComparisonResult finding(Result result, Cause cause, Instant now) {
+        return ComparisonResult.open(
+                ComparisonResult.Subject.RULE, Labels.EMPTY, result, cause, now);
     }
 
     static Optional<Cause> expression(RulePair.Ours ours, RulePair.Theirs theirs) {

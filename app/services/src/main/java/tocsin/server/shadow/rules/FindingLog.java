@@ -1,8 +1,8 @@
 package tocsin.server.shadow.rules;
 
 import tocsin.labels.Labels;
-import tocsin.server.shadow.rules.Finding.Result;
-import tocsin.server.shadow.rules.Finding.Subject;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Subject;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 final class FindingLog {
     static final int MAX_LISTED = 20;
 
-    private final SequencedMap<Key, Finding> open = new LinkedHashMap<>();
-    private final List<Finding> ended = new ArrayList<>();
+    private final SequencedMap<Key, ComparisonResult> open = new LinkedHashMap<>();
+    private final List<ComparisonResult> ended = new ArrayList<>();
 
     /// A rule can differ for several reasons at once.
     private record Key(Subject subject, Labels labels, Cause.Reason reason) {
-        static Key of(Finding finding) {
+        static Key of(ComparisonResult finding) {
             return new Key(
                     finding.subject(),
                     finding.labels(),
@@ -36,8 +36,8 @@ final class FindingLog {
     }
 
     /// Continues from what this or another member has published.
-    FindingLog(List<Finding> published) {
-        for (Finding finding : published) {
+    FindingLog(List<ComparisonResult> published) {
+        for (ComparisonResult finding : published) {
             if (finding.until().isPresent()) {
                 ended.add(finding);
             } else {
@@ -46,19 +46,19 @@ final class FindingLog {
         }
     }
 
-    Optional<Finding> current(Subject subject, Labels labels) {
+    Optional<ComparisonResult> current(Subject subject, Labels labels) {
         return Optional.ofNullable(open.get(new Key(subject, labels, Cause.Reason.NONE)));
     }
 
-    List<Finding> current(Subject subject) {
+    List<ComparisonResult> current(Subject subject) {
         return open.values().stream().filter(finding -> finding.subject() == subject).toList();
     }
 
     /// Sets a current finding. It keeps its start if its result is unchanged; otherwise an earlier
     /// difference ends.
-    void put(Finding finding, Instant now) {
+    void put(ComparisonResult finding, Instant now) {
         Key key = Key.of(finding);
-        Finding before = open.get(key);
+        ComparisonResult before = open.get(key);
         if (before != null && before.result() == finding.result()) {
             open.put(key, before.as(finding.result(), finding.cause()));
             return;
@@ -70,9 +70,9 @@ final class FindingLog {
     }
 
     /// Replaces all current findings about a subject.
-    void replace(Subject subject, List<Finding> findings, Instant now) {
+    void replace(Subject subject, List<ComparisonResult> findings, Instant now) {
         Set<Key> kept = findings.stream().map(Key::of).collect(Collectors.toSet());
-        for (Finding finding : current(subject)) {
+        for (ComparisonResult finding : current(subject)) {
             if (!kept.contains(Key.of(finding))) {
                 end(finding, now);
             }
@@ -81,7 +81,7 @@ final class FindingLog {
     }
 
     /// Moves a finding to the past. A definition that was corrected leaves no trace.
-    void end(Finding finding, Instant now) {
+    void end(ComparisonResult finding, Instant now) {
         drop(finding);
         if (finding.result() == Result.UNDECIDED || finding.subject() == Subject.RULE) {
             return;
@@ -94,19 +94,19 @@ final class FindingLog {
                 .ifPresent(ended::remove);
     }
 
-    void drop(Finding finding) {
+    void drop(ComparisonResult finding) {
         open.remove(Key.of(finding));
     }
 
     /// The findings to publish.
     ///
     /// @param unlisted receives the number of current ones that are left out
-    List<Finding> listed(Map<Result, Integer> unlisted, Instant now) {
+    List<ComparisonResult> listed(Map<Result, Integer> unlisted, Instant now) {
         ended.removeIf(finding ->
                 finding.until().orElseThrow().plus(ComparisonSchema.RETENTION).isBefore(now));
-        var listed = new ArrayList<Finding>();
+        var listed = new ArrayList<ComparisonResult>();
         var counts = new EnumMap<Result, Integer>(Result.class);
-        for (Finding finding : open.values()) {
+        for (ComparisonResult finding : open.values()) {
             if (counts.merge(finding.result(), 1, Integer::sum) <= MAX_LISTED) {
                 listed.add(finding);
             } else {

@@ -4,7 +4,7 @@ import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -151,7 +151,7 @@ final class QueryOffsets {
     }
 
     /// Empty if the offsets agree, as far as the server shows.
-    Optional<Finding> compare(RulePair.Ours ours, RulePair.Theirs theirs, Round round) {
+    Optional<ComparisonResult> compare(RulePair.Ours ours, RulePair.Theirs theirs, Round round) {
         Duration own = round.local().queryOffset(ours.group().spec());
         Optional<Duration> shown = theirs.rule().group().offset();
         if (shown.isPresent()) {
@@ -204,7 +204,7 @@ final class QueryOffsets {
         return one.minus(other).abs().compareTo(PRECISION) <= 0;
     }
 
-    private static Optional<Finding> differs(Duration ours, String theirs, Round round) {
+    private static Optional<ComparisonResult> differs(Duration ours, String theirs, Round round) {
         return finding(
                 Result.DIFFERENT,
                 "The group's query_offset is %s in Tocsin, and %s in the server. A group without one takes evaluation.query_offset from tocsin.yml."
@@ -212,10 +212,10 @@ final class QueryOffsets {
                 round);
     }
 
-    private static Optional<Finding> finding(Result result, String text, Round round) {
+    private static Optional<ComparisonResult> finding(Result result, String text, Round round) {
         return Optional.of(
-                Finding.open(
-                        Finding.Subject.RULE,
+                ComparisonResult.open(
+                        ComparisonResult.Subject.RULE,
                         Labels.EMPTY,
                         result,
                         new Cause(Reason.DIFFERENT_OFFSET, text),

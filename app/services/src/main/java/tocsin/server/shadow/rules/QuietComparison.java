@@ -7,7 +7,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
 import tocsin.server.rulecheck.Unfiltered;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ record QuietComparison(Round round, RulePair pair, RulePair.Theirs theirs) {
     /// @param ours empty if Tocsin's result lacks it
     private record Difference(Series theirs, Optional<Series> ours) {}
 
-    Optional<Finding> find() throws IOException {
+    Optional<ComparisonResult> find() throws IOException {
         RulePair.Ours ours = pair.ours().orElseThrow();
         if (Definitions.expression(ours, theirs).isPresent()) {
             return Optional.empty();
@@ -49,7 +49,7 @@ record QuietComparison(Round round, RulePair pair, RulePair.Theirs theirs) {
         }
         List<Expr> probes = Unfiltered.measurements(round.local().parse(ours.expression()));
         for (Expr probe : probes.stream().limit(MAX_PROBES).toList()) {
-            Optional<Finding> found =
+            Optional<ComparisonResult> found =
                     compare(new RulePair.Ours(ours.group(), ours.rule(), print(probe)));
             if (found.isPresent()) {
                 return found;
@@ -58,7 +58,7 @@ record QuietComparison(Round round, RulePair pair, RulePair.Theirs theirs) {
         return Optional.empty();
     }
 
-    private Optional<Finding> compare(RulePair.Ours probe) throws IOException {
+    private Optional<ComparisonResult> compare(RulePair.Ours probe) throws IOException {
         String query = "topk(%d, %s)".formatted(MAX_SERIES + 1, probe.expression());
         Server server = theirs.server();
         List<Series> own;
@@ -120,7 +120,7 @@ record QuietComparison(Round round, RulePair pair, RulePair.Theirs theirs) {
                 .without(Set.of(Labels.METRIC_NAME));
     }
 
-    private Optional<Finding> explain(
+    private Optional<ComparisonResult> explain(
             RulePair.Ours probe, Difference difference, boolean hasNothing) {
         Labels labels = key(difference.theirs());
         Cause cause =
@@ -152,8 +152,9 @@ record QuietComparison(Round round, RulePair pair, RulePair.Theirs theirs) {
                 cause.after("Without its thresholds, the rule differs: " + observed));
     }
 
-    private Optional<Finding> finding(Result result, Cause cause) {
+    private Optional<ComparisonResult> finding(Result result, Cause cause) {
         return Optional.of(
-                Finding.open(Finding.Subject.RULE, Labels.EMPTY, result, cause, round.now()));
+                ComparisonResult.open(
+                        ComparisonResult.Subject.RULE, Labels.EMPTY, result, cause, round.now()));
     }
 }

@@ -8,7 +8,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.rules.promql.Selectors;
 import tocsin.server.explain.LiveData;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
 
 import java.io.IOException;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ record RelabelingCheck(Round round, RulePair.Ours ours, RulePair.Theirs theirs) 
     private static final List<String> OF_EVERY_TARGET = List.of("up", "scrape_duration_seconds");
 
     /// Input of the expression or of a template that remote write drops or changes. Blocks.
-    Optional<Finding> input() throws IOException {
+    Optional<ComparisonResult> input() throws IOException {
         if (!round.local().readsEmbeddedStore(ours.group().spec())) {
             return Optional.empty();
         }
@@ -47,7 +47,7 @@ record RelabelingCheck(Round round, RulePair.Ours ours, RulePair.Theirs theirs) 
         for (var reader : readers.entrySet()) {
             for (List<Matcher> selector : selectors(reader.getKey())) {
                 for (Labels series : variants(selector)) {
-                    Optional<Finding> found = lost(reader.getValue(), selector, series);
+                    Optional<ComparisonResult> found = lost(reader.getValue(), selector, series);
                     if (found.isPresent()) {
                         return found;
                     }
@@ -91,7 +91,7 @@ record RelabelingCheck(Round round, RulePair.Ours ours, RulePair.Theirs theirs) 
                 .toList();
     }
 
-    private Optional<Finding> lost(String reader, List<Matcher> selector, Labels series)
+    private Optional<ComparisonResult> lost(String reader, List<Matcher> selector, Labels series)
             throws IOException {
         List<List<RelabelRule>> writes = theirs.server().labelling().remoteWrites();
         List<List<RelabelRule>> losing =
@@ -163,7 +163,7 @@ record RelabelingCheck(Round round, RulePair.Ours ours, RulePair.Theirs theirs) 
 
     /// The labels with which the two sides would send an alert. Those that fire are compared as
     /// they are.
-    Optional<Finding> alert() {
+    Optional<ComparisonResult> alert() {
         Labelling server = theirs.server().labelling();
         Labelling local = round.local().labelling();
         if (!ours.name().alerting()
@@ -211,8 +211,9 @@ record RelabelingCheck(Round round, RulePair.Ours ours, RulePair.Theirs theirs) 
                                                 there.get().retain(names))));
     }
 
-    private Optional<Finding> finding(Result result, Cause cause) {
+    private Optional<ComparisonResult> finding(Result result, Cause cause) {
         return Optional.of(
-                Finding.open(Finding.Subject.RULE, Labels.EMPTY, result, cause, round.now()));
+                ComparisonResult.open(
+                        ComparisonResult.Subject.RULE, Labels.EMPTY, result, cause, round.now()));
     }
 }

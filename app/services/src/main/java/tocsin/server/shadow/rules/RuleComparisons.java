@@ -2,8 +2,8 @@ package tocsin.server.shadow.rules;
 
 import tocsin.config.settings.ShadowRules;
 import tocsin.labels.Labels;
-import tocsin.server.shadow.rules.Finding.Result;
-import tocsin.server.shadow.rules.Finding.Subject;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Subject;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -41,7 +41,7 @@ final class RuleComparisons {
         final AlertComparison alerts;
         int matchingSeries;
         Instant seriesDue = Instant.MIN;
-        Optional<Finding> aboutSeries;
+        Optional<ComparisonResult> aboutSeries;
 
         Tracked(Optional<ComparisonEntry.Rule> published, Instant now) {
             since = published.map(ComparisonEntry.Rule::since).orElse(now);
@@ -188,7 +188,8 @@ final class RuleComparisons {
     }
 
     /// What would keep an alerting rule from firing in Tocsin when it fires in a server.
-    private static Optional<Finding> whileQuiet(RulePair pair, Round round) throws IOException {
+    private static Optional<ComparisonResult> whileQuiet(RulePair pair, Round round)
+            throws IOException {
         for (RulePair.Theirs theirs : pair.theirs()) {
             Optional<Cause> cause =
                     new InputDiagnosis(
@@ -204,7 +205,7 @@ final class RuleComparisons {
                         cause.get().after("The rule lacks input in Tocsin."),
                         round.now());
             }
-            Optional<Finding> unfiltered = new QuietComparison(round, pair, theirs).find();
+            Optional<ComparisonResult> unfiltered = new QuietComparison(round, pair, theirs).find();
             if (unfiltered.isPresent()) {
                 return unfiltered;
             }
@@ -212,9 +213,10 @@ final class RuleComparisons {
         return Optional.empty();
     }
 
-    private static Optional<Finding> lostInput(RulePair pair, Round round) throws IOException {
+    private static Optional<ComparisonResult> lostInput(RulePair pair, Round round)
+            throws IOException {
         for (RulePair.Theirs theirs : pair.theirs()) {
-            Optional<Finding> lost =
+            Optional<ComparisonResult> lost =
                     new RelabelingCheck(round, pair.ours().orElseThrow(), theirs).input();
             if (lost.isPresent()) {
                 return lost;
@@ -224,7 +226,8 @@ final class RuleComparisons {
     }
 
     /// A recording rule that has no result on either side may have one later in the server alone.
-    private static Optional<Finding> brokenJoin(RulePair pair, Round round) throws IOException {
+    private static Optional<ComparisonResult> brokenJoin(RulePair pair, Round round)
+            throws IOException {
         for (RulePair.Theirs theirs : pair.theirs()) {
             Optional<Cause> cause =
                     new BrokenJoins(
@@ -240,8 +243,8 @@ final class RuleComparisons {
         return Optional.empty();
     }
 
-    private static Optional<Finding> aboutRule(Result result, Cause cause, Instant now) {
-        return Optional.of(Finding.open(Subject.RULE, Labels.EMPTY, result, cause, now));
+    private static Optional<ComparisonResult> aboutRule(Result result, Cause cause, Instant now) {
+        return Optional.of(ComparisonResult.open(Subject.RULE, Labels.EMPTY, result, cause, now));
     }
 
     private ComparisonEntry.Rule entry(RulePair pair, Round round) {
@@ -269,7 +272,7 @@ final class RuleComparisons {
         }
         rule.log.replace(Subject.RULE, ofRule, now);
         var unlisted = new EnumMap<Result, Integer>(Result.class);
-        List<Finding> listed = rule.log.listed(unlisted, now);
+        List<ComparisonResult> listed = rule.log.listed(unlisted, now);
         if (rule.matchingSeries > 0) {
             unlisted.merge(Result.MATCHING, rule.matchingSeries, Integer::sum);
         }

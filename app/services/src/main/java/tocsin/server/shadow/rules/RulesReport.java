@@ -1,6 +1,6 @@
 package tocsin.server.shadow.rules;
 
-import tocsin.server.shadow.rules.Finding.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,7 +54,7 @@ public record RulesReport(
             boolean alerting,
             Instant since,
             Map<Result, Integer> counts,
-            List<Finding> findings) {
+            List<ComparisonResult> findings) {
         public int count(Result result) {
             return counts.getOrDefault(result, 0);
         }
@@ -160,12 +160,12 @@ public record RulesReport(
     }
 
     private static Rule rule(ComparisonEntry.Rule entry, Instant from) {
-        List<Finding> findings =
+        List<ComparisonResult> findings =
                 entry.findings().stream()
                         .filter(finding -> finding.until().map(from::isBefore).orElse(true))
                         .sorted(
-                                Comparator.comparing(
-                                        (Finding finding) -> !finding.result().isDifference()))
+                                Comparator.comparing((ComparisonResult finding) ->
+                                        !finding.result().isDifference()))
                         .toList();
         var counts = new EnumMap<Result, Integer>(Result.class);
         Stream.of(Result.values())

@@ -7,8 +7,8 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Printer;
 import tocsin.server.shadow.rules.Cause.Reason;
-import tocsin.server.shadow.rules.Finding.Result;
-import tocsin.server.shadow.rules.Finding.Subject;
+import tocsin.server.shadow.rules.ComparisonResult.Result;
+import tocsin.server.shadow.rules.ComparisonResult.Subject;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -45,7 +45,7 @@ final class SeriesComparison {
     private final RulePair.Ours ours;
     private final Round round;
     private final LabelComparison labels;
-    private final List<Finding> differences = new ArrayList<>();
+    private final List<ComparisonResult> differences = new ArrayList<>();
     private final Set<Labels> matching = new HashSet<>();
 
     private SeriesComparison(RulePair rule, Round round) {
@@ -56,7 +56,7 @@ final class SeriesComparison {
     }
 
     /// @param matching the number of series that are equal
-    record Outcome(int matching, List<Finding> differences) {}
+    record Outcome(int matching, List<ComparisonResult> differences) {}
 
     private record Difference(
             Labels labels, Result result, String observed, Optional<Cause> cause) {}
@@ -230,7 +230,7 @@ final class SeriesComparison {
                 matching.add(difference.labels());
             } else {
                 differences.add(
-                        Finding.open(
+                        ComparisonResult.open(
                                 Subject.SERIES,
                                 difference.labels(),
                                 difference.result(),

@@ -109,7 +109,7 @@ final class SetupCheck {
                         .filter(rule ->
                                 rule.findings().stream()
                                         .anyMatch(finding ->
-                                                finding.result() == Finding.Result.EXTRA
+                                                finding.result() == ComparisonResult.Result.EXTRA
                                                         && finding.cause().reason()
                                                                 == Cause.Reason.RULE_MISSING))
                         .map(rule -> rule.name().group())

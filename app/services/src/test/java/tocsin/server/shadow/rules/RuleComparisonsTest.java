@@ -163,7 +163,7 @@ class RuleComparisonsTest {
         sides.fireHere(ALERT);
         sides.pass(120);
         assertThat(sides.rule(0).verdict()).isEqualTo(RulesReport.Verdict.MATCHES);
-        assertThat(sides.rule(0).count(Finding.Result.MATCHING)).isOne();
+        assertThat(sides.rule(0).count(ComparisonResult.Result.MATCHING)).isOne();
     }
 
     @Test
@@ -220,7 +220,7 @@ class RuleComparisonsTest {
         sides.theirs.add(Labels.of("__name__", "up:sum"), -607, 900, _ -> 42);
         sides.pass(60);
         assertThat(sides.findings()).isEmpty();
-        assertThat(sides.rule(0).count(Finding.Result.MATCHING)).isOne();
+        assertThat(sides.rule(0).count(ComparisonResult.Result.MATCHING)).isOne();
     }
 
     @Test
@@ -255,7 +255,7 @@ class RuleComparisonsTest {
         Sides sides = withSameSamples(DOWN);
         IntStream.range(0, 1_000).forEach(i -> sides.fireThere(ALERT.with("instance", "i" + i)));
         sides.pass(120);
-        assertThat(sides.rule(0).count(Finding.Result.MISSING)).isEqualTo(1_000);
+        assertThat(sides.rule(0).count(ComparisonResult.Result.MISSING)).isEqualTo(1_000);
         assertThat(sides.findings()).hasSize(FindingLog.MAX_LISTED);
         sides.theirAlerts.clear();
         sides.pass(15);

@@ -124,7 +124,8 @@ class RuleShadowTest {
     void aServerThatCannotBeReadPausesTheComparisonAndShowsNoSecret() throws Exception {
         shadow.round();
         List<RulesReport.Group> before = shadow.report(RulesQuery.CURRENT).groups();
-        assertThat(before.getFirst().rules().getFirst().count(Finding.Result.MATCHING)).isOne();
+        assertThat(before.getFirst().rules().getFirst().count(ComparisonResult.Result.MATCHING))
+                .isOne();
         assertThat(shadow.warnings()).isEmpty();
 
         follow("secret");

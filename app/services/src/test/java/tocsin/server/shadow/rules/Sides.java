@@ -119,7 +119,7 @@ final class Sides implements LocalRules {
         }
 
         private static List<Series> evaluate(Engine view, String expression, Instant at) {
-            return switch (view.instant(expression, at.toEpochMilli(), Engine.Wishes.none())
+            return switch (view.instant(expression, at.toEpochMilli(), Engine.QueryOptions.none())
                     .value()) {
                 case Result.Value.Vector(var samples) ->
                         samples.stream()

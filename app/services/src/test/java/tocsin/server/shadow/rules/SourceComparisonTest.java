@@ -71,7 +71,7 @@ class SourceComparisonTest {
         sides.theirs.add(Labels.of("__name__", "job:up"), -900, 900, _ -> 1);
         sides.pass(120);
         assertThat(sides.findings()).isEmpty();
-        assertThat(sides.rule(0).count(Finding.Result.MATCHING)).isOne();
+        assertThat(sides.rule(0).count(ComparisonResult.Result.MATCHING)).isOne();
     }
 
     @Test

@@ -21,8 +21,8 @@ import tocsin.config.web.Role;
 import tocsin.http.Secret;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Scope;
-import tocsin.notify.Delivery;
 import tocsin.notify.Receiver;
+import tocsin.notify.SendResult;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
@@ -99,7 +99,7 @@ public final class SlackResource {
 
     /// Sends the result of a click to Slack.
     private interface Feedback {
-        Delivery send() throws InterruptedException;
+        SendResult send() throws InterruptedException;
     }
 
     @POST
@@ -246,11 +246,11 @@ public final class SlackResource {
         };
     }
 
-    private void report(Delivery response) {
+    private void report(SendResult response) {
         switch (response) {
-            case Delivery.Delivered _ -> {}
-            case Delivery.TryLater later -> reportFailure(later.cause());
-            case Delivery.Refused refused -> reportFailure(refused.cause());
+            case SendResult.Delivered _ -> {}
+            case SendResult.Retryable later -> reportFailure(later.cause());
+            case SendResult.Refused refused -> reportFailure(refused.cause());
         }
     }
 

@@ -2,7 +2,7 @@ package tocsin.server.ui.alerts;
 
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 
@@ -51,7 +51,7 @@ public record AlertFinder(
         if (text.isEmpty()) {
             return _ -> true;
         }
-        Reach reach = outbox.reach();
+        ReceiverGraph reach = outbox.reach();
         Matcher wanted =
                 Matcher.of(
                         reach.names().contains(text) ? MatchType.EQUAL : MatchType.MATCHES,

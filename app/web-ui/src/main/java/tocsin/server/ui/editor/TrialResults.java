@@ -3,8 +3,8 @@ package tocsin.server.ui.editor;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
+import tocsin.server.replay.ReplaySummary;
 import tocsin.server.replay.Replays;
-import tocsin.server.replay.Verdict;
 import tocsin.server.rulecheck.RuleChecker;
 import tocsin.server.ui.page.Phrases;
 
@@ -30,7 +30,7 @@ record TrialResults(Trials trials, Replays replays) {
     record Found(String rule, int line, String tone, String severity, String message) {}
 
     /// @param verdict empty while it is running
-    record Replayed(String id, Optional<Verdict> verdict) {}
+    record Replayed(String id, Optional<ReplaySummary> verdict) {}
 
     Checked check(RuleGroupSpec group) {
         RuleChecker checker = trials.checker(group);
@@ -71,10 +71,10 @@ record TrialResults(Trials trials, Replays replays) {
         for (long polls = REPLAY_WAIT.dividedBy(POLL); polls > 0; polls--) {
             switch (job.state()) {
                 case Replays.State.Done(var report) -> {
-                    return new Replayed(job.id(), Optional.of(Verdict.of(report)));
+                    return new Replayed(job.id(), Optional.of(ReplaySummary.of(report)));
                 }
-                case Replays.State.Failed(String why) ->
-                        throw new IllegalArgumentException("The replay failed: " + why);
+                case Replays.State.Failed(String reason) ->
+                        throw new IllegalArgumentException("The replay failed: " + reason);
                 case Replays.State.Waiting _, Replays.State.Running _ -> Thread.sleep(POLL);
             }
         }

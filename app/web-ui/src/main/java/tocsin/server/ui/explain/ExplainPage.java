@@ -56,7 +56,7 @@ public final class ExplainPage {
                 problem.isEmpty() ? 200 : 400,
                 Page.still(
                         "explain",
-                        WhyPage.TITLE,
+                        AlertExplanationPage.TITLE,
                         "Explain",
                         new Model(parameters.asTyped(), problem, answer)),
                 uri,

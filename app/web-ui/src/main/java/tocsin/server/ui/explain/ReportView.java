@@ -9,7 +9,7 @@ import tocsin.server.explain.Cause;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.RuleReport;
-import tocsin.server.explain.path.Words;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
@@ -112,7 +112,7 @@ record ReportView(
                         .skip(1)
                         .map(each ->
                                 new NamedLink(
-                                        Words.alert(each.labels()),
+                                        ShortForms.alert(each.labels()),
                                         "alerts/" + each.fingerprint() + "/why"))
                         .toList());
     }
@@ -123,15 +123,16 @@ record ReportView(
                 RouteText.route(route.routeId()),
                 AlertRow.chips(route.groupLabels(), AlertQuery.ALL),
                 route.nextFlush().map(at -> Ago.of(at, source.now()).text()).orElse(""),
-                route.ears().stream().map(each -> integration(each, source)).toList());
+                route.integrations().stream().map(each -> integration(each, source)).toList());
     }
 
-    private static IntegrationRow integration(Explanation.Ear integration, ExplainSource source) {
+    private static IntegrationRow integration(
+            Explanation.IntegrationStatus integration, ExplainSource source) {
         return new IntegrationRow(
                 integration.place(),
                 integration.why(),
                 integration
-                        .lastTold()
+                        .lastNotification()
                         .map(last ->
                                 Ago.of(last.at(), source.now()).text()
                                         + " by "

@@ -2,9 +2,9 @@ package tocsin.server.ui.explain;
 
 import tocsin.pipeline.Explanation;
 import tocsin.server.explain.AlertReport;
-import tocsin.server.explain.path.Finding;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.ShortForms;
 import tocsin.server.explain.path.Stage;
-import tocsin.server.explain.path.Words;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -57,12 +57,12 @@ record StageBox(String title, String caption, String style, boolean isDeciding) 
                 .anyMatch(each ->
                         each.stage() == stage
                                 && each.leads()
-                                && each.kind() == Finding.Kind.NEAR_MISS)) {
+                                && each.kind() == PathLine.Kind.NEAR_MISS)) {
             return "near miss";
         }
         return switch (stage) {
             case RULE, ALERT -> state;
-            case ROUTE -> Words.some(alert.receivers());
+            case ROUTE -> ShortForms.some(alert.receivers());
             case GROUP -> "grouped";
             case MUTING ->
                     alert.current().filter(StageBox::isMuted).isPresent() ? "muted now" : "passed";

@@ -72,7 +72,7 @@ final class Timeline {
 
     private static String style(Event.Kind kind) {
         return switch (kind) {
-            case DELIVERED, TOLD_ELSEWHERE, RESOLVED, ACKNOWLEDGED -> "resolved";
+            case DELIVERED, DELIVERED_BY_PEER, RESOLVED, ACKNOWLEDGED -> "resolved";
             case REFUSED, RETRIED, FAILED, EXPIRED, EVENTS_LOST -> "firing";
             case INHIBITED, SILENCED, TIME_MUTED, SILENCE -> "muted";
             default -> "waiting";

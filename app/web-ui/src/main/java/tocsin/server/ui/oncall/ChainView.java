@@ -1,6 +1,6 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.Reach;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
 import tocsin.server.responses.StepsResponse;
@@ -31,7 +31,7 @@ record ChainView(String name, List<Step> steps) {
     /// @param schedule selects those that page it
     static List<ChainView> of(
             OutboxService outbox, Optional<String> schedule, Instant now, int limit) {
-        Reach reach = outbox.reach();
+        ReceiverGraph reach = outbox.reach();
         return outbox.receiverNames().stream()
                 .filter(name -> !reach.steps(name).isEmpty())
                 .filter(name ->

@@ -16,7 +16,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.tocsin.Finding;
+import tocsin.server.api.tocsin.AttentionReason;
 import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -44,7 +44,9 @@ import java.util.stream.Stream;
 public final class EvaluationsPage {
     private static final int RULES = 100;
     private static final List<String> KINDS =
-            Stream.concat(Stream.of("all"), Stream.of(Finding.values()).map(Finding::toString))
+            Stream.concat(
+                            Stream.of("all"),
+                            Stream.of(AttentionReason.values()).map(AttentionReason::toString))
                     .toList();
 
     /// A page with at most this many rules also lists each evaluation.
@@ -163,7 +165,7 @@ public final class EvaluationsPage {
                 grouped(cut.items()).stream().map(group -> group(group, few, now)).toList(),
                 cut.paging(),
                 "rules",
-                filter.count(named, Finding.FAILING + "") + " rules failing");
+                filter.count(named, AttentionReason.FAILING + "") + " rules failing");
     }
 
     private record GroupedRule(RuleGroupView group, RuleView rule) {}
@@ -201,7 +203,8 @@ public final class EvaluationsPage {
 
     private static boolean is(RuleView rule, String show) {
         return show.equals("all")
-                || Finding.of(rule).stream().anyMatch(found -> found.toString().equals(show));
+                || AttentionReason.of(rule).stream()
+                        .anyMatch(found -> found.toString().equals(show));
     }
 
     private static Group group(RuleGroupView view, boolean detailed, Instant now) {
@@ -236,7 +239,7 @@ public final class EvaluationsPage {
                 Link.to("rules/ledger").with("search", spec.name()).toString(),
                 alerting ? "alerting" : "recording",
                 spec.line(),
-                Finding.of(view).stream().map(Finding::toString).toList(),
+                AttentionReason.of(view).stream().map(AttentionReason::toString).toList(),
                 EvaluationChart.of(all, group.interval()),
                 !all.isEmpty(),
                 view.lastEvaluation()

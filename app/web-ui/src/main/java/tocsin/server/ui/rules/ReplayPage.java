@@ -20,11 +20,11 @@ import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayRun.Input;
+import tocsin.server.replay.ReplaySummary;
 import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.Job;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.server.replay.Replays.State;
-import tocsin.server.replay.Verdict;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
@@ -114,7 +114,7 @@ public final class ReplayPage {
             boolean runs,
             int percent,
             String why,
-            Optional<Verdict> verdict,
+            Optional<ReplaySummary> verdict,
             String again,
             String summary) {
         /// Such as `14 warnings`; empty if there are none.
@@ -243,7 +243,7 @@ public final class ReplayPage {
                     new Replayed(
                             job.id(), "failed", false, percent, why, Optional.empty(), again, why);
             case State.Done(var report) -> {
-                Verdict verdict = Verdict.of(report);
+                ReplaySummary verdict = ReplaySummary.of(report);
                 yield new Replayed(
                         job.id(),
                         "done",

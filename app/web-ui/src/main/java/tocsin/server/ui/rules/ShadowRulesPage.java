@@ -13,7 +13,7 @@ import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
-import tocsin.server.shadow.rules.Finding;
+import tocsin.server.shadow.rules.ComparisonResult;
 import tocsin.server.shadow.rules.RuleShadow;
 import tocsin.server.shadow.rules.RulesQuery;
 import tocsin.server.shadow.rules.RulesReport;
@@ -114,11 +114,12 @@ public final class ShadowRulesPage {
         for (RulesReport.Group group : report.groups()) {
             var rules = new ArrayList<RuleModel>();
             for (RulesReport.Rule rule : group.rules()) {
-                List<Finding> findings =
+                List<ComparisonResult> findings =
                         rule.findings().stream()
                                 .filter(finding ->
                                         query.group().isPresent()
-                                                || finding.result() != Finding.Result.MATCHING)
+                                                || finding.result()
+                                                        != ComparisonResult.Result.MATCHING)
                                 .toList();
                 rules.add(rule(rule, findings.stream().limit(Math.max(0, room)).toList()));
                 room -= findings.size();
@@ -148,9 +149,9 @@ public final class ShadowRulesPage {
                 room < 0);
     }
 
-    private RuleModel rule(RulesReport.Rule rule, List<Finding> findings) {
+    private RuleModel rule(RulesReport.Rule rule, List<ComparisonResult> findings) {
         String counts =
-                Stream.of(Finding.Result.values())
+                Stream.of(ComparisonResult.Result.values())
                         .filter(result -> rule.count(result) > 0)
                         .map(result -> rule.count(result) + " " + result.label())
                         .collect(Collectors.joining(", "));
@@ -166,7 +167,7 @@ public final class ShadowRulesPage {
                 findings.stream().map(this::finding).toList());
     }
 
-    private FindingModel finding(Finding finding) {
+    private FindingModel finding(ComparisonResult finding) {
         String tone =
                 switch (finding.result()) {
                     case MATCHING -> "resolved";

@@ -29,7 +29,7 @@ import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
-import tocsin.silence.Schedule;
+import tocsin.silence.SilenceWindows;
 
 import java.time.Instant;
 import java.util.List;
@@ -240,7 +240,7 @@ public final class RecurringPage {
                 .orElse(OpenedVersion.of("State", "deleted"));
     }
 
-    private static Schedule schedule(WindowFields window, String yaml) {
+    private static SilenceWindows schedule(WindowFields window, String yaml) {
         return yaml.isBlank() ? window.schedule() : ScheduleSyntax.parse(yaml);
     }
 

@@ -3,7 +3,7 @@ package tocsin.server.ui.silences;
 import tocsin.config.CalendarRanges;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Fields;
-import tocsin.silence.Schedule;
+import tocsin.silence.SilenceWindows;
 import tocsin.template.TimeZones;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
@@ -43,7 +43,7 @@ record WindowFields(
     }
 
     /// The fields that give a schedule; empty if only YAML can express it.
-    static Optional<WindowFields> of(Schedule schedule) {
+    static Optional<WindowFields> of(SilenceWindows schedule) {
         List<TimeInterval> intervals =
                 schedule.intervals().stream().map(WindowFields::explicit).toList();
         List<Range> times =
@@ -74,21 +74,21 @@ record WindowFields(
     }
 
     /// @throws IllegalArgumentException if a field is invalid
-    Schedule schedule() {
+    SilenceWindows schedule() {
         if (days.isEmpty()) {
             throw new IllegalArgumentException("Choose at least one weekday.");
         }
         int start = minute(from);
         int end = minute(to) == 0 ? DAY_MINUTES : minute(to);
         if (start < end) {
-            return new Schedule(List.of(interval(0, new Range(start, end))));
+            return new SilenceWindows(List.of(interval(0, new Range(start, end))));
         }
         if (!daysOfMonth.isEmpty()) {
             throw new IllegalArgumentException(
                     "With days of the month, a window must end by midnight. Add a second recurring"
                             + " silence for the rest.");
         }
-        return new Schedule(
+        return new SilenceWindows(
                 List.of(
                         interval(0, new Range(start, DAY_MINUTES)),
                         interval(1, new Range(0, end))));

@@ -13,11 +13,11 @@ import jakarta.ws.rs.core.UriInfo;
 
 import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
-import tocsin.notify.Delivery.Delivered;
-import tocsin.notify.Delivery.Refused;
-import tocsin.notify.Delivery.TryLater;
-import tocsin.outbox.Letter;
-import tocsin.outbox.Letters;
+import tocsin.notify.SendResult.Delivered;
+import tocsin.notify.SendResult.Refused;
+import tocsin.notify.SendResult.Retryable;
+import tocsin.outbox.Outbox;
+import tocsin.outbox.OutboxEntry;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.OutboxService.Tested;
 import tocsin.server.api.tocsin.ReceiverHealth;
@@ -131,8 +131,8 @@ public final class ReceiverPage {
                             outbox.test(form.name()).orElse(List.of()).stream()
                                     .map(ReceiverPage::testResult)
                                     .collect(Collectors.joining("\n"));
-                    case "retry" -> decide(form, Letter.State.ASKED, "Retrying");
-                    case "drop" -> decide(form, Letter.State.DROPPED, "Discarded");
+                    case "retry" -> decide(form, OutboxEntry.State.ASKED, "Retrying");
+                    case "drop" -> decide(form, OutboxEntry.State.DROPPED, "Discarded");
                     default -> "";
                 };
         return notice.isEmpty()
@@ -160,16 +160,17 @@ public final class ReceiverPage {
         String place = "Test message to " + test.place();
         return switch (test.delivery()) {
             case Delivered delivered -> place + ": delivered " + delivered.reply();
-            case TryLater(_, _, String cause, _) -> place + ": failed " + cause;
+            case Retryable(_, _, String cause, _) -> place + ": failed " + cause;
             case Refused(var _, String cause) -> place + ": refused " + cause;
         };
     }
 
     /// Applies to the entry that the form names, or to all of the receiver.
-    private String decide(Form form, Letter.State as, String verb) throws InterruptedException {
+    private String decide(Form form, OutboxEntry.State as, String verb)
+            throws InterruptedException {
         List<LogKey> chosen =
                 outboxEntries(form.name()).stream()
-                        .map(Letters.Entry::key)
+                        .map(Outbox.Entry::key)
                         .filter(key ->
                                 form.field("all").equals("true")
                                         || key.toString().equals(form.field("letter")))
@@ -180,8 +181,8 @@ public final class ReceiverPage {
                 : verb + " " + Phrases.count(count, "notification") + " to " + form.name() + ".";
     }
 
-    private List<Letters.Entry> outboxEntries(String receiver) throws InterruptedException {
-        return outbox.letters().stream()
+    private List<Outbox.Entry> outboxEntries(String receiver) throws InterruptedException {
+        return outbox.outboxEntries().stream()
                 .filter(entry -> entry.key().receiver().equals(receiver))
                 .toList();
     }
@@ -199,7 +200,7 @@ public final class ReceiverPage {
                     headers);
         }
         Instant now = outbox.now();
-        List<Letters.Entry> entries = outboxEntries(name);
+        List<Outbox.Entry> entries = outboxEntries(name);
         List<OutboxRow> rows =
                 entries.stream().limit(MAX_ENTRIES).map(each -> outboxRow(each, now)).toList();
         List<String> groups = outbox.groups(name);
@@ -233,16 +234,16 @@ public final class ReceiverPage {
                 : page;
     }
 
-    private static OutboxRow outboxRow(Letters.Entry entry, Instant now) {
-        Letter letter = entry.letter();
+    private static OutboxRow outboxRow(Outbox.Entry entry, Instant now) {
+        OutboxEntry outboxEntry = entry.outboxEntry();
         return new OutboxRow(
                 entry.key().toString(),
                 entry.key().integration() + "[" + entry.key().index() + "]",
-                letter.state().word(),
+                outboxEntry.state().word(),
                 RouteText.group(entry.key().group()),
-                Ago.of(letter.since(), now),
-                letter.attempts(),
-                letter.cause());
+                Ago.of(outboxEntry.since(), now),
+                outboxEntry.attempts(),
+                outboxEntry.cause());
     }
 
     private TemplatePreview preview(Form form, List<String> keys) throws InterruptedException {

@@ -12,7 +12,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.pipeline.Calendar;
+import tocsin.pipeline.TimeIntervalMuting;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.server.explain.ExplainSource;
@@ -103,9 +103,9 @@ public final class RoutesPage {
 
     /// A sentence for each route on which nobody would be notified now.
     private List<String> unnotified(List<Route> routes) {
-        Optional<Calendar> intervals =
+        Optional<TimeIntervalMuting> intervals =
                 source.running(RequestScope.current())
-                        .map(config -> new Calendar(config.pipeline().timeIntervals()));
+                        .map(config -> new TimeIntervalMuting(config.pipeline().timeIntervals()));
         var sentences = new ArrayList<String>();
         for (Route route : routes) {
             String reason =

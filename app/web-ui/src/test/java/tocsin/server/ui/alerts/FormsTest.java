@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.Reach;
-import tocsin.outbox.OutboxTerms;
-import tocsin.outbox.Terms;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.FakeAlerting;
 import tocsin.server.ui.Site;
@@ -102,17 +102,17 @@ class FormsTest {
         fires("alertname", "A");
         assertThat(site.get("/?receiver=lead").body()).contains("Nothing matches");
         var terms =
-                new Terms(
+                new DeliveryPolicy(
                         Optional.empty(),
                         1,
                         Duration.ofHours(1),
-                        Terms.Digest.NEVER,
+                        DeliveryPolicy.Digest.NEVER,
                         Optional.empty(),
-                        List.of(new Terms.Escalation("lead", Duration.ofMinutes(15))));
+                        List.of(new DeliveryPolicy.Escalation("lead", Duration.ofMinutes(15))));
         site.outbox.reach =
-                Reach.offline(
+                ReceiverGraph.offline(
                         Map.of("team-x", List.of(), "lead", List.of("email")),
-                        new OutboxTerms(Terms.DEFAULT, Map.of("team-x", terms)),
+                        new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("team-x", terms)),
                         OnCallConfig.NONE);
         assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
     }

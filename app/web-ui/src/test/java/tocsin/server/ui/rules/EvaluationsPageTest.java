@@ -82,9 +82,9 @@ class EvaluationsPageTest {
                 "");
     }
 
-    private static EvaluationView skipped(int ago, String why) {
+    private static EvaluationView skipped(int ago, String reason) {
         Instant due = NOW.minusSeconds(ago);
-        return new EvaluationView(due, due, Duration.ZERO, OptionalLong.empty(), 0, "", why);
+        return new EvaluationView(due, due, Duration.ZERO, OptionalLong.empty(), 0, "", reason);
     }
 
     private static RuleView rule(RuleSpec spec, String health, String error, History history) {

@@ -3,7 +3,7 @@ package tocsin.jepsen.release.surface;
 import tocsin.duration.DurationText;
 import tocsin.http.Network;
 import tocsin.integration.Defaults;
-import tocsin.integration.Wording;
+import tocsin.integration.NotificationTemplates;
 import tocsin.notify.Integration;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
@@ -31,7 +31,12 @@ import java.util.regex.Pattern;
 final class LoadedSettings {
     /// Shared services, and the text that was read. Global values count where they are inherited.
     private static final List<Class<?>> IGNORED =
-            List.of(Network.class, Defaults.class, Wording.class, Fields.class, YamlNode.class);
+            List.of(
+                    Network.class,
+                    Defaults.class,
+                    NotificationTemplates.class,
+                    Fields.class,
+                    YamlNode.class);
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Set<Object> enclosing = Collections.newSetFromMap(new IdentityHashMap<>());
