@@ -369,10 +369,6 @@ public final class Wire {
                 : "";
     }
 
-    static boolean isProtected(Channel channel) {
-        return channel.pipeline().get(SslHandler.class) != null;
-    }
-
     /// Closes all connections and stops listening.
     public void close() {
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(3, TimeUnit.SECONDS);

@@ -137,10 +137,5 @@ public record Authentication(
                     ? defaultRole.map(role -> new Grant(role, defaultScope)).stream().toList()
                     : List.copyOf(grants);
         }
-
-        /// The highest role of a user's groups, or else the default.
-        public Optional<Role> roleOf(Collection<String> memberships) {
-            return Grant.highestRole(grantsOf(memberships));
-        }
     }
 }

@@ -87,10 +87,4 @@ public final class BitOut {
     public void varint(long value) {
         uvarint((value << 1) ^ (value >> 63));
     }
-
-    /// Overwrites two bytes that were written as zero: a count that is known only at the end.
-    public void patch16(int at, int value) {
-        bytes[at] = (byte) (value >>> 8);
-        bytes[at + 1] = (byte) value;
-    }
 }

@@ -117,11 +117,6 @@ public final class ByteIn {
         return checked(uvarint(), smallest);
     }
 
-    /// Like [#count], for a four-byte count.
-    public int count32(int smallest) throws CorruptDataException {
-        return checked(u32() & 0xffffffffL, smallest);
-    }
-
     private int checked(long count, int smallest) throws CorruptDataException {
         if (count < 0 || count > (end - at) / smallest) {
             throw new CorruptDataException(

@@ -225,19 +225,9 @@ public final class Engine {
         return new Engine(other, options, otherLimits, metrics);
     }
 
-    /// The sum of the peak sample counts of all queries so far.
-    public long samplesHeld() {
-        return metrics.held();
-    }
-
     /// The source of series.
     public SeriesSource source() {
         return source;
-    }
-
-    /// The memory for what is cached between evaluations.
-    public MemoryPool planMemory() {
-        return limits.plans();
     }
 
     /// The default lookback of instant selectors.
