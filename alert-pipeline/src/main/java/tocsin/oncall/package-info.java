@@ -1,7 +1,7 @@
 /// Escalation steps, people, schedules and overrides: who is paged, and when. This package is not
 /// API.
 ///
-/// One function, `Reach`, turns a receiver and a time into a chain of pages. Delivery, `explain`,
+/// One function, `ReceiverGraph`, turns a receiver and a time into a chain of pages. Delivery, `explain`,
 /// the checks and the console all use it.
 ///
 /// Ana's push is rejected at 03:00, and her mail server is down. Her mail is tried at 03:00 instead

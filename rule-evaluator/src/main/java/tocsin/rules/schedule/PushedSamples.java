@@ -40,10 +40,10 @@ import java.util.function.ToLongFunction;
 ///
 /// 1. **Settle.** The evaluation for time T starts a little after T, so that scrapes are whole
 ///    ([Settle]).
-/// 2. **Hold.** The resolution of an alert whose series are overdue is postponed (`Sender`).
+/// 2. **Hold.** The resolution of an alert whose series are overdue is postponed (`IncidentDiff`).
 /// 3. **Rewind.** A sender that has delivered a backlog ([Backlogs]) marks the rules that select
 ///    its series. They are evaluated again from that time ([Rewinder]), which replaces their state
-///    and results. The `Sender` then sends the difference.
+///    and results. The `IncidentDiff` then sends the difference.
 ///
 /// Confined to the rules loop.
 final class PushedSamples implements LateSamples {
