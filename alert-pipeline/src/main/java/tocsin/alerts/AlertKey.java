@@ -7,8 +7,8 @@ import tocsin.labels.Fingerprint;
 /// @param bits the alert's fingerprint
 /// @param source the member that received the alert; only it writes this key
 public record AlertKey(long bits, String source) {
-    /// The alert's fingerprint.
-    public Fingerprint alert() {
-        return new Fingerprint(bits);
-    }
+  /// The alert's fingerprint.
+  public Fingerprint alert() {
+    return new Fingerprint(bits);
+  }
 }

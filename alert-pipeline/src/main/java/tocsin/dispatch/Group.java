@@ -1,7 +1,14 @@
 package tocsin.dispatch;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
 import tocsin.alerts.AlertTable;
@@ -11,205 +18,195 @@ import tocsin.labels.Labels;
 import tocsin.loop.EventLoop.Timer;
 import tocsin.routing.Route;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-import java.util.function.Predicate;
-
 /// The alerts of one route that have equal values for its `group_by` labels, and the timer of their
 /// next flush. The [Dispatcher] owns all groups.
 final class Group {
-    private final GroupKey id;
-    private final Labels labels;
-    private Route route;
-    private String key;
-    private AlertTable alerts = new AlertTable();
+  private final GroupKey id;
+  private final Labels labels;
+  private Route route;
+  private String key;
+  private AlertTable alerts = new AlertTable();
 
-    /// The alerts whose expiry [#expired(Instant)] has already reported.
-    private final Set<Fingerprint> expired = new HashSet<>(0);
+  /// The alerts whose expiry [#expired(Instant)] has already reported.
+  private final Set<Fingerprint> expired = new HashSet<>(0);
 
-    /// The timer has this version until the group is first flushed; 0 if a member has flushed it
-    /// before.
-    private final long versionBeforeFirstFlush;
+  /// The timer has this version until the group is first flushed; 0 if a member has flushed it
+  /// before.
+  private final long versionBeforeFirstFlush;
 
-    private GroupState state;
-    private @Nullable Timer timer;
+  private GroupState state;
+  private @Nullable Timer timer;
 
-    /// The time of the last flush that was scheduled for the end of a mute.
-    private @Nullable Instant flushAfterMute;
+  /// The time of the last flush that was scheduled for the end of a mute.
+  private @Nullable Instant flushAfterMute;
 
-    private boolean followsMute;
+  private boolean followsMute;
 
-    /// Creates an empty group.
-    ///
-    /// @param isNew whether no member has flushed it yet
-    Group(Route route, Labels labels, GroupState state, boolean isNew) {
-        this.id = GroupKey.of(route, labels);
-        this.route = route;
-        this.labels = labels;
-        this.state = state;
-        this.versionBeforeFirstFlush = isNew ? state.version() : 0;
-        this.key = route.groupKey(labels);
+  /// Creates an empty group.
+  ///
+  /// @param isNew whether no member has flushed it yet
+  Group(Route route, Labels labels, GroupState state, boolean isNew) {
+    this.id = GroupKey.of(route, labels);
+    this.route = route;
+    this.labels = labels;
+    this.state = state;
+    this.versionBeforeFirstFlush = isNew ? state.version() : 0;
+    this.key = route.groupKey(labels);
+  }
+
+  GroupKey id() {
+    return id;
+  }
+
+  Labels labels() {
+    return labels;
+  }
+
+  Route route() {
+    return route;
+  }
+
+  String key() {
+    return key;
+  }
+
+  GroupState state() {
+    return state;
+  }
+
+  boolean isEmpty() {
+    return alerts.isEmpty();
+  }
+
+  List<Alert> alerts() {
+    return alerts(_ -> true);
+  }
+
+  List<Alert> alerts(Predicate<Tracked> test) {
+    return alerts.select(test);
+  }
+
+  /// Whether `joining` would have started a new group, if rules were not holding back the
+  /// resolutions of all its present alerts for late samples.
+  ///
+  /// @param heldEnd gives the real end of an alert whose resolution is held
+  boolean isNewButForHolds(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
+    if (isEmpty() || has(joining.fingerprint()) || heldEnd.apply(joining).isPresent()) {
+      return false;
     }
+    Instant lastFlush = state.nextFlush().minus(route.groupInterval());
+    return alerts.allMatch(
+        each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
+  }
 
-    GroupKey id() {
-        return id;
-    }
+  boolean has(Fingerprint alert) {
+    return alerts.get(alert) != null;
+  }
 
-    Labels labels() {
-        return labels;
+  /// Adds or updates an alert, and returns whether it is new.
+  boolean put(Tracked alert) {
+    if (!expired.isEmpty()) {
+      expired.remove(alert.alert().fingerprint());
     }
+    return alerts.put(alert) == null;
+  }
 
-    Route route() {
-        return route;
+  /// Removes an alert, and returns whether it was there.
+  boolean remove(Fingerprint alert) {
+    boolean had = has(alert);
+    if (had) {
+      alerts.remove(alert);
+      expired.remove(alert);
     }
+    return had;
+  }
 
-    String key() {
-        return key;
-    }
+  void state(GroupState newState) {
+    state = newState;
+  }
 
-    GroupState state() {
-        return state;
-    }
+  boolean isBeforeFirstFlush() {
+    return state.version() == versionBeforeFirstFlush;
+  }
 
-    boolean isEmpty() {
-        return alerts.isEmpty();
-    }
+  void flushAfterMute(Instant at) {
+    flushAfterMute = at;
+  }
 
-    List<Alert> alerts() {
-        return alerts(_ -> true);
-    }
+  /// Notes the scheduled time of a flush.
+  void flushed(Instant nominal) {
+    followsMute = nominal.equals(flushAfterMute);
+  }
 
-    List<Alert> alerts(Predicate<Tracked> test) {
-        return alerts.select(test);
-    }
+  /// Whether the last flush was for the end of a mute.
+  boolean followsMute() {
+    return followsMute;
+  }
 
-    /// Whether `joining` would have started a new group, if rules were not holding back the
-    /// resolutions of all its present alerts for late samples.
-    ///
-    /// @param heldEnd gives the real end of an alert whose resolution is held
-    boolean isNewButForHolds(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
-        if (isEmpty() || has(joining.fingerprint()) || heldEnd.apply(joining).isPresent()) {
-            return false;
-        }
-        Instant lastFlush = state.nextFlush().minus(route.groupInterval());
-        return alerts.allMatch(
-                each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
+  /// Moves the next flush forward if a reload shortened the intervals, and returns whether it did.
+  boolean shortenTimer(Instant now) {
+    Instant latest = now.plus(isBeforeFirstFlush() ? route.groupWait() : route.groupInterval());
+    if (!state.nextFlush().isAfter(latest)) {
+      return false;
     }
+    state = new GroupState(state.version(), latest, state.ended());
+    return true;
+  }
 
-    boolean has(Fingerprint alert) {
-        return alerts.get(alert) != null;
+  /// Replaces the flush timer.
+  void arm(@Nullable Timer newTimer) {
+    if (timer != null) {
+      timer.cancel();
     }
+    timer = newTimer;
+  }
 
-    /// Adds or updates an alert, and returns whether it is new.
-    boolean put(Tracked alert) {
-        if (!expired.isEmpty()) {
-            expired.remove(alert.alert().fingerprint());
-        }
-        return alerts.put(alert) == null;
-    }
+  /// Empties the group so that a reload can refill it, and returns its alerts.
+  AlertTable restart(Route newRoute) {
+    AlertTable before = alerts;
+    alerts = new AlertTable();
+    route = newRoute;
+    key = newRoute.groupKey(labels);
+    return before;
+  }
 
-    /// Removes an alert, and returns whether it was there.
-    boolean remove(Fingerprint alert) {
-        boolean had = has(alert);
-        if (had) {
-            alerts.remove(alert);
-            expired.remove(alert);
-        }
-        return had;
-    }
+  /// The alerts of a flush, in Alertmanager's order. Firing alerts get no end time, because the
+  /// copy is not refreshed and would expire during a long retry.
+  List<Alert> snapshot(Instant now) {
+    var all = new ArrayList<Alert>(alerts.size());
+    alerts.forEach(each -> {
+      Alert alert = each.alert();
+      all.add(alert.isResolved(now) ? alert : alert.endingAt(Instant.MAX));
+    });
+    return AlertOrder.sorted(all);
+  }
 
-    void state(GroupState newState) {
-        state = newState;
-    }
+  /// The alerts that have expired since the last call.
+  List<Alert> expired(Instant now) {
+    var found = new ArrayList<Alert>(0);
+    alerts.forEach(each -> {
+      Alert alert = each.alert();
+      if (alert.isExpired(now) && expired.add(alert.fingerprint())) {
+        found.add(alert);
+      }
+    });
+    return found;
+  }
 
-    boolean isBeforeFirstFlush() {
-        return state.version() == versionBeforeFirstFlush;
+  /// Removes the alerts whose resolution a flush has delivered. One that has fired again or changed
+  /// its times since that flush stays.
+  ///
+  /// @param at the time of the flush
+  void forget(List<Alert> flushed, Instant at) {
+    for (Alert alert : flushed) {
+      Tracked there = alerts.get(alert.fingerprint());
+      if (alert.isResolved(at)
+          && there != null
+          && there.alert().startsAt().equals(alert.startsAt())
+          && there.alert().endsAt().equals(alert.endsAt())) {
+        alerts.remove(alert.fingerprint());
+        expired.remove(alert.fingerprint());
+      }
     }
-
-    void flushAfterMute(Instant at) {
-        flushAfterMute = at;
-    }
-
-    /// Notes the scheduled time of a flush.
-    void flushed(Instant nominal) {
-        followsMute = nominal.equals(flushAfterMute);
-    }
-
-    /// Whether the last flush was for the end of a mute.
-    boolean followsMute() {
-        return followsMute;
-    }
-
-    /// Moves the next flush forward if a reload shortened the intervals, and returns whether it
-    /// did.
-    boolean shortenTimer(Instant now) {
-        Instant latest = now.plus(isBeforeFirstFlush() ? route.groupWait() : route.groupInterval());
-        if (!state.nextFlush().isAfter(latest)) {
-            return false;
-        }
-        state = new GroupState(state.version(), latest, state.ended());
-        return true;
-    }
-
-    /// Replaces the flush timer.
-    void arm(@Nullable Timer newTimer) {
-        if (timer != null) {
-            timer.cancel();
-        }
-        timer = newTimer;
-    }
-
-    /// Empties the group so that a reload can refill it, and returns its alerts.
-    AlertTable restart(Route newRoute) {
-        AlertTable before = alerts;
-        alerts = new AlertTable();
-        route = newRoute;
-        key = newRoute.groupKey(labels);
-        return before;
-    }
-
-    /// The alerts of a flush, in Alertmanager's order. Firing alerts get no end time, because the
-    /// copy is not refreshed and would expire during a long retry.
-    List<Alert> snapshot(Instant now) {
-        var all = new ArrayList<Alert>(alerts.size());
-        alerts.forEach(each -> {
-            Alert alert = each.alert();
-            all.add(alert.isResolved(now) ? alert : alert.endingAt(Instant.MAX));
-        });
-        return AlertOrder.sorted(all);
-    }
-
-    /// The alerts that have expired since the last call.
-    List<Alert> expired(Instant now) {
-        var found = new ArrayList<Alert>(0);
-        alerts.forEach(each -> {
-            Alert alert = each.alert();
-            if (alert.isExpired(now) && expired.add(alert.fingerprint())) {
-                found.add(alert);
-            }
-        });
-        return found;
-    }
-
-    /// Removes the alerts whose resolution a flush has delivered. One that has fired again or
-    /// changed its times since that flush stays.
-    ///
-    /// @param at the time of the flush
-    void forget(List<Alert> flushed, Instant at) {
-        for (Alert alert : flushed) {
-            Tracked there = alerts.get(alert.fingerprint());
-            if (alert.isResolved(at)
-                    && there != null
-                    && there.alert().startsAt().equals(alert.startsAt())
-                    && there.alert().endsAt().equals(alert.endsAt())) {
-                alerts.remove(alert.fingerprint());
-                expired.remove(alert.fingerprint());
-            }
-        }
-    }
+  }
 }

@@ -8,7 +8,7 @@ import tocsin.routing.Route;
 /// @param route the path of matchers
 /// @param ordinal distinguishes routes with equal path and receiver
 public record GroupKey(String route, String receiver, int ordinal, Labels labels) {
-    static GroupKey of(Route route, Labels groupLabels) {
-        return new GroupKey(route.key(), route.receiver(), route.ordinal(), groupLabels);
-    }
+  static GroupKey of(Route route, Labels groupLabels) {
+    return new GroupKey(route.key(), route.receiver(), route.ordinal(), groupLabels);
+  }
 }

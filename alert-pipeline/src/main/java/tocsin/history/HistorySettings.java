@@ -11,24 +11,19 @@ import java.time.InstantSource;
 /// @param maxAge zero for no limit
 /// @param indexBytes the heap for Bloom filters. Older events beyond it are searched without them
 public record HistorySettings(
-        String member,
-        String host,
-        long maxBytes,
-        Duration maxAge,
-        long indexBytes,
-        InstantSource clock) {
-    /// Settings for use outside a cluster, without an age limit.
-    public static HistorySettings standalone(long maxBytes) {
-        return new HistorySettings(
-                "local",
-                "local",
-                maxBytes,
-                Duration.ZERO,
-                4 << 20,
-                InstantSource.fixed(Instant.EPOCH));
-    }
+    String member,
+    String host,
+    long maxBytes,
+    Duration maxAge,
+    long indexBytes,
+    InstantSource clock) {
+  /// Settings for use outside a cluster, without an age limit.
+  public static HistorySettings standalone(long maxBytes) {
+    return new HistorySettings(
+        "local", "local", maxBytes, Duration.ZERO, 4 << 20, InstantSource.fixed(Instant.EPOCH));
+  }
 
-    Instant cutoff() {
-        return maxAge.isZero() ? Instant.EPOCH : clock.instant().minus(maxAge);
-    }
+  Instant cutoff() {
+    return maxAge.isZero() ? Instant.EPOCH : clock.instant().minus(maxAge);
+  }
 }

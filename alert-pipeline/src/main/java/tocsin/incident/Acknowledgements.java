@@ -1,15 +1,5 @@
 package tocsin.incident;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.alert.Alert;
-import tocsin.duration.Instants;
-import tocsin.history.Recorder;
-import tocsin.labels.Fingerprint;
-import tocsin.loop.EventLoop;
-import tocsin.nflog.NotificationLog;
-import tocsin.replica.ReplicatedMap;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -20,129 +10,134 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tocsin.alert.Alert;
+import tocsin.duration.Instants;
+import tocsin.history.Recorder;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.nflog.NotificationLog;
+import tocsin.replica.ReplicatedMap;
 
 /// The acknowledgements of all members. One stops repeats and escalations until it expires or the
 /// alert resolves. Changes to the group still notify. Confined to the loop of its map.
 public final class Acknowledgements {
-    /// The default duration.
-    public static final Duration STANDARD = Duration.ofDays(1);
+  /// The default duration.
+  public static final Duration STANDARD = Duration.ofDays(1);
 
-    /// The maximum duration, which is how long the notification log keeps an unresolved alert.
-    public static final Duration LONGEST = NotificationLog.REMEMBERED;
+  /// The maximum duration, which is how long the notification log keeps an unresolved alert.
+  public static final Duration LONGEST = NotificationLog.REMEMBERED;
 
-    private final ReplicatedMap<Fingerprint, Acknowledgement> map;
-    private final EventLoop loop;
-    private final Function<Fingerprint, @Nullable Alert> alerts;
+  private final ReplicatedMap<Fingerprint, Acknowledgement> map;
+  private final EventLoop loop;
+  private final Function<Fingerprint, @Nullable Alert> alerts;
 
-    /// Acknowledgements over the map of this member.
-    ///
-    /// @param alerts finds an alert that is known
-    public Acknowledgements(
-            ReplicatedMap<Fingerprint, Acknowledgement> map,
-            EventLoop loop,
-            Function<Fingerprint, @Nullable Alert> alerts,
-            Recorder history) {
-        this.map = map;
-        this.loop = loop;
-        this.alerts = alerts;
-        listen((alert, ack) -> history.add(ack.event(alert, ack.at())));
+  /// Acknowledgements over the map of this member.
+  ///
+  /// @param alerts finds an alert that is known
+  public Acknowledgements(
+      ReplicatedMap<Fingerprint, Acknowledgement> map,
+      EventLoop loop,
+      Function<Fingerprint, @Nullable Alert> alerts,
+      Recorder history) {
+    this.map = map;
+    this.loop = loop;
+    this.alerts = alerts;
+    listen((alert, ack) -> history.add(ack.event(alert, ack.at())));
+  }
+
+  /// Adds a listener for local and replicated changes.
+  public void listen(BiConsumer<Fingerprint, Acknowledgement> listener) {
+    map.watch((alert, _, after) -> after.ifPresent(word -> listener.accept(alert, word)));
+  }
+
+  /// The one in force for an alert.
+  public Optional<Acknowledgement> of(Alert alert) {
+    return map.get(alert.fingerprint()).filter(found -> found.holds(alert, loop.now()));
+  }
+
+  /// The oldest acknowledgement of these alerts, if each has one.
+  public Optional<Acknowledgement> ofAll(Collection<Alert> alerts) {
+    Optional<Acknowledgement> oldest = Optional.empty();
+    for (Alert alert : alerts) {
+      Optional<Acknowledgement> found = of(alert);
+      if (found.isEmpty()) {
+        return Optional.empty();
+      }
+      if (oldest.isEmpty() || found.get().at().isBefore(oldest.get().at())) {
+        oldest = found;
+      }
     }
+    return oldest;
+  }
 
-    /// Adds a listener for local and replicated changes.
-    public void listen(BiConsumer<Fingerprint, Acknowledgement> listener) {
-        map.watch((alert, _, after) -> after.ifPresent(word -> listener.accept(alert, word)));
-    }
+  /// The active acknowledgements of firing alerts.
+  public Map<Alert, Acknowledgement> all() {
+    Instant now = loop.now();
+    Map<Alert, Acknowledgement> found = new HashMap<>();
+    map.forEach((id, ack) -> {
+      Alert alert = alerts.apply(id);
+      if (alert != null && !alert.isResolved(now) && ack.holds(alert, now)) {
+        found.put(alert, ack);
+      }
+    });
+    return found;
+  }
 
-    /// The one in force for an alert.
-    public Optional<Acknowledgement> of(Alert alert) {
-        return map.get(alert.fingerprint()).filter(found -> found.holds(alert, loop.now()));
-    }
+  /// Acknowledges an alert. Completes when the write is durable.
+  ///
+  /// @param length the duration, limited to [#LONGEST]
+  public CompletionStage<Acknowledgement> put(
+      Alert alert, String by, String comment, Duration length) {
+    Instant now = loop.now();
+    Duration held = length.compareTo(LONGEST) < 0 ? length : LONGEST;
+    Optional<Acknowledgement> known =
+        map.get(alert.fingerprint()).filter(found -> found.isFor(alert));
+    Instant episode = known.map(Acknowledgement::episode).orElse(alert.startsAt());
+    int turn = known.map(found -> found.turn() + 1).orElse(0);
+    var made = new Acknowledgement(episode, turn, by, comment, now, now.plus(held), false);
+    return map.put(alert.fingerprint(), made).thenApply(_ -> made);
+  }
 
-    /// The oldest acknowledgement of these alerts, if each has one.
-    public Optional<Acknowledgement> ofAll(Collection<Alert> alerts) {
-        Optional<Acknowledgement> oldest = Optional.empty();
-        for (Alert alert : alerts) {
-            Optional<Acknowledgement> found = of(alert);
-            if (found.isEmpty()) {
-                return Optional.empty();
-            }
-            if (oldest.isEmpty() || found.get().at().isBefore(oldest.get().at())) {
-                oldest = found;
-            }
-        }
-        return oldest;
-    }
+  /// Withdraws an acknowledgement. Completes with whether there was one.
+  public CompletionStage<Boolean> withdraw(Alert alert, String by) {
+    Optional<Acknowledgement> known = of(alert);
+    return known.isEmpty()
+        ? CompletableFuture.completedFuture(false)
+        : map.put(alert.fingerprint(), known.get().withdraw(by, loop.now())).thenApply(_ -> true);
+  }
 
-    /// The active acknowledgements of firing alerts.
-    public Map<Alert, Acknowledgement> all() {
-        Instant now = loop.now();
-        Map<Alert, Acknowledgement> found = new HashMap<>();
-        map.forEach((id, ack) -> {
-            Alert alert = alerts.apply(id);
-            if (alert != null && !alert.isResolved(now) && ack.holds(alert, now)) {
-                found.put(alert, ack);
-            }
-        });
-        return found;
-    }
+  /// The firing or resolved alert with this fingerprint, if it is known.
+  Optional<Alert> alert(Fingerprint id) {
+    return Optional.ofNullable(alerts.apply(id));
+  }
 
-    /// Acknowledges an alert. Completes when the write is durable.
-    ///
-    /// @param length the duration, limited to [#LONGEST]
-    public CompletionStage<Acknowledgement> put(
-            Alert alert, String by, String comment, Duration length) {
-        Instant now = loop.now();
-        Duration held = length.compareTo(LONGEST) < 0 ? length : LONGEST;
-        Optional<Acknowledgement> known =
-                map.get(alert.fingerprint()).filter(found -> found.isFor(alert));
-        Instant episode = known.map(Acknowledgement::episode).orElse(alert.startsAt());
-        int turn = known.map(found -> found.turn() + 1).orElse(0);
-        var made = new Acknowledgement(episode, turn, by, comment, now, now.plus(held), false);
-        return map.put(alert.fingerprint(), made).thenApply(_ -> made);
-    }
+  /// When an alert's acknowledgement will end, or has ended.
+  Optional<Instant> end(Fingerprint id) {
+    return map.get(id)
+        .filter(ack -> !Instants.isFromFuture(ack.at(), loop.now()))
+        .filter(ack ->
+            ack.withdrawn()
+                || !ack.until().isAfter(loop.now())
+                || alert(id).map(ack::isFor).orElse(true))
+        .map(ack -> ack.withdrawn() ? ack.at() : ack.until());
+  }
 
-    /// Withdraws an acknowledgement. Completes with whether there was one.
-    public CompletionStage<Boolean> withdraw(Alert alert, String by) {
-        Optional<Acknowledgement> known = of(alert);
-        return known.isEmpty()
-                ? CompletableFuture.completedFuture(false)
-                : map.put(alert.fingerprint(), known.get().withdraw(by, loop.now()))
-                        .thenApply(_ -> true);
-    }
+  /// The acknowledgement that would be in force, had the alert not fired again.
+  Optional<Acknowledgement> ofEarlierIncident(Alert alert) {
+    return map.size() == 0
+        ? Optional.empty()
+        : unended(alert.fingerprint()).filter(ack -> !ack.isFor(alert));
+  }
 
-    /// The firing or resolved alert with this fingerprint, if it is known.
-    Optional<Alert> alert(Fingerprint id) {
-        return Optional.ofNullable(alerts.apply(id));
-    }
+  /// Withdraws the acknowledgement of an earlier incident, so that a further flap begins no other.
+  void endIfGivenBy(Fingerprint id, Instant boundary, Instant at) {
+    unended(id)
+        .filter(ack -> !ack.at().isAfter(boundary))
+        .ifPresent(ack -> map.put(id, ack.withdraw("Tocsin, because the alert fired again", at)));
+  }
 
-    /// When an alert's acknowledgement will end, or has ended.
-    Optional<Instant> end(Fingerprint id) {
-        return map.get(id)
-                .filter(ack -> !Instants.isFromFuture(ack.at(), loop.now()))
-                .filter(ack ->
-                        ack.withdrawn()
-                                || !ack.until().isAfter(loop.now())
-                                || alert(id).map(ack::isFor).orElse(true))
-                .map(ack -> ack.withdrawn() ? ack.at() : ack.until());
-    }
-
-    /// The acknowledgement that would be in force, had the alert not fired again.
-    Optional<Acknowledgement> ofEarlierIncident(Alert alert) {
-        return map.size() == 0
-                ? Optional.empty()
-                : unended(alert.fingerprint()).filter(ack -> !ack.isFor(alert));
-    }
-
-    /// Withdraws the acknowledgement of an earlier incident, so that a further flap begins no
-    /// other.
-    void endIfGivenBy(Fingerprint id, Instant boundary, Instant at) {
-        unended(id)
-                .filter(ack -> !ack.at().isAfter(boundary))
-                .ifPresent(ack ->
-                        map.put(id, ack.withdraw("Tocsin, because the alert fired again", at)));
-    }
-
-    private Optional<Acknowledgement> unended(Fingerprint id) {
-        return map.get(id).filter(ack -> !ack.withdrawn() && ack.until().isAfter(loop.now()));
-    }
+  private Optional<Acknowledgement> unended(Fingerprint id) {
+    return map.get(id).filter(ack -> !ack.withdrawn() && ack.until().isAfter(loop.now()));
+  }
 }

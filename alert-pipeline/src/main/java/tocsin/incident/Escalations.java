@@ -1,22 +1,5 @@
 package tocsin.incident;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.alert.Alert;
-import tocsin.incident.continuity.NewIncident;
-import tocsin.labels.Fingerprint;
-import tocsin.loop.EventLoop;
-import tocsin.loop.EventLoop.Timer;
-import tocsin.oncall.Chain;
-import tocsin.oncall.Deliveries;
-import tocsin.oncall.GroupFlush;
-import tocsin.oncall.Page;
-import tocsin.oncall.ReceiverGraph;
-import tocsin.oncall.Rosters;
-import tocsin.outbox.DeliveryPolicies;
-import tocsin.outbox.DeliveryPolicy.Escalation;
-import tocsin.replica.ReplicatedMap;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +21,21 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import tocsin.alert.Alert;
+import tocsin.incident.continuity.NewIncident;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.loop.EventLoop.Timer;
+import tocsin.oncall.Chain;
+import tocsin.oncall.Deliveries;
+import tocsin.oncall.GroupFlush;
+import tocsin.oncall.Page;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.oncall.Rosters;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy.Escalation;
+import tocsin.replica.ReplicatedMap;
 
 /// Finds alerts that were not acknowledged in time. Confined to the loop of its map.
 ///
@@ -45,370 +43,361 @@ import java.util.stream.Stream;
 /// pages from that, and the notification log shows which have been sent. Whenever a page becomes
 /// due, this class requests a flush of the group, and the planner decides what to send.
 public final class Escalations {
-    private final StepTimers timers;
-    private final Acknowledgements acks;
-    private final EventLoop loop;
-    private final Map<IncidentKey, Watch> watches = new HashMap<>();
-    private final Set<Fingerprint> changedAlerts = new HashSet<>();
-    private final Set<String> changedSchedules = new HashSet<>();
-    private DeliveryPolicies terms = DeliveryPolicies.DEFAULT;
-    private volatile ReceiverGraph reach;
-    private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
-    private @Nullable Consumer<String> flush;
+  private final StepTimers timers;
+  private final Acknowledgements acks;
+  private final EventLoop loop;
+  private final Map<IncidentKey, Watch> watches = new HashMap<>();
+  private final Set<Fingerprint> changedAlerts = new HashSet<>();
+  private final Set<String> changedSchedules = new HashSet<>();
+  private DeliveryPolicies terms = DeliveryPolicies.DEFAULT;
+  private volatile ReceiverGraph reach;
+  private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
+  private @Nullable Consumer<String> flush;
 
-    /// One time at which a receiver is due, for the alerts that have one start.
-    private record Due(Instant start, String receiver, Instant at) {}
+  /// One time at which a receiver is due, for the alerts that have one start.
+  private record Due(Instant start, String receiver, Instant at) {}
 
-    /// Gets the alerts of a group whose timers were stopped.
-    public interface Stopped {
-        void accept(String group, String receiver, List<Alert> alerts);
+  /// Gets the alerts of a group whose timers were stopped.
+  public interface Stopped {
+    void accept(String group, String receiver, List<Alert> alerts);
+  }
+
+  /// What this member has flushed for an incident, and when it will look again.
+  private static final class Watch {
+    Set<Due> flushed = new HashSet<>();
+    Set<String> schedules = Set.of();
+
+    /// The starts whose steps and fallbacks have all failed, until somebody is reached. A handoff
+    /// alone does not end that.
+    final Set<Instant> failed = new HashSet<>();
+
+    @Nullable Timer timer;
+  }
+
+  /// Escalations over the map of this member.
+  public Escalations(
+      ReplicatedMap<IncidentKey, Incident> map,
+      Acknowledgements acks,
+      Rosters rosters,
+      ReceiverGraph reach,
+      EventLoop loop) {
+    this.reach = reach;
+
+    this.acks = acks;
+    this.loop = loop;
+    this.timers = new StepTimers(map, acks, loop, this::arm);
+    acks.listen((alert, _) -> note(changedAlerts, alert));
+    rosters.listen(schedule -> note(changedSchedules, schedule));
+  }
+
+  /// Starts the timers.
+  ///
+  /// @param flusher flushes the group with the given key
+  public void open(Consumer<String> flusher) {
+    flush = flusher;
+    timers.open();
+    armAll();
+  }
+
+  /// Replaces the delivery policies.
+  public void use(DeliveryPolicies newTerms) {
+    terms = newTerms;
+    reach = reach.with(newTerms);
+    armAll();
+  }
+
+  /// Replaces the configuration. The delivery policies must be replaced next.
+  public void use(ReceiverGraph newReach) {
+    reach = newReach;
+  }
+
+  /// The configuration in force. Thread-safe.
+  public ReceiverGraph reach() {
+    return reach;
+  }
+
+  /// Sets how the notifications of each group have gone.
+  public void follow(Function<String, Deliveries> byGroup) {
+    deliveries = byGroup;
+  }
+
+  /// Starts, passes on and stops the timers of a group's alerts. The caller sends the pages that
+  /// are due at once.
+  public void flushed(GroupFlush flushed) {
+    var key = new IncidentKey(flushed.group(), flushed.receiver());
+    timers
+        .flushed(flushed)
+        .ifPresent(start ->
+            watches
+                .computeIfAbsent(key, _ -> new Watch())
+                .flushed
+                .addAll(due(start, pages(key, start), loop.now())));
+    refused(key);
+  }
+
+  /// Stops the timers of muted alerts between flushes, and reports them.
+  public void stop(Predicate<Alert> isMuted, Stopped listener) {
+    for (IncidentKey key : List.copyOf(watches.keySet())) {
+      List<Alert> muted = firing(key).filter(isMuted).toList();
+      if (!muted.isEmpty()) {
+        timers.stop(key, muted.stream().map(Alert::fingerprint).collect(Collectors.toSet()));
+        listener.accept(key.group(), key.receiver(), muted);
+      }
     }
+  }
 
-    /// What this member has flushed for an incident, and when it will look again.
-    private static final class Watch {
-        Set<Due> flushed = new HashSet<>();
-        Set<String> schedules = Set.of();
+  /// Calls back with the key and the receiver of each group that has timers.
+  public void forEachGroup(BiConsumer<String, String> action) {
+    timers.forEachGroup(key -> action.accept(key.group(), key.receiver()));
+  }
 
-        /// The starts whose steps and fallbacks have all failed, until somebody is reached. A
-        /// handoff alone does not end that.
-        final Set<Instant> failed = new HashSet<>();
+  /// When an earlier incident of the alert was acknowledged, unless that acknowledgement has ended.
+  public Optional<Instant> earlierAcknowledgement(Alert alert) {
+    return acks.ofEarlierIncident(alert).map(Acknowledgement::at);
+  }
 
-        @Nullable Timer timer;
+  /// Removes the timers of the incidents before these, and ends their acknowledgements at a time.
+  public void restart(String group, String receiver, List<NewIncident> incidents, Instant at) {
+    var key = new IncidentKey(group, receiver);
+    Map<Fingerprint, Instant> since = timers.since(key);
+    var old = new HashSet<Fingerprint>();
+    for (NewIncident each : incidents) {
+      Fingerprint id = each.alert().fingerprint();
+      acks.endIfGivenBy(id, each.boundary(), at);
+      if (!since.getOrDefault(id, Instant.MAX).isAfter(each.boundary())) {
+        old.add(id);
+      }
     }
+    timers.stop(key, old);
+  }
 
-    /// Escalations over the map of this member.
-    public Escalations(
-            ReplicatedMap<IncidentKey, Incident> map,
-            Acknowledgements acks,
-            Rosters rosters,
-            ReceiverGraph reach,
-            EventLoop loop) {
-        this.reach = reach;
+  /// The chain of a group's alerts that have this start.
+  public Chain chain(String group, String receiver, Instant start) {
+    return chain(new IncidentKey(group, receiver), start);
+  }
 
-        this.acks = acks;
-        this.loop = loop;
-        this.timers = new StepTimers(map, acks, loop, this::arm);
-        acks.listen((alert, _) -> note(changedAlerts, alert));
-        rosters.listen(schedule -> note(changedSchedules, schedule));
+  /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
+  ///
+  /// @param hasGroup whether a group key and receiver still have a route
+  public Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup) {
+    var failed = new HashMap<String, Set<Alert>>();
+    watches.forEach((key, watch) -> {
+      if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
+        firing(key)
+            .filter(
+                alert -> start(key, alert.fingerprint()).filter(watch.failed::contains).isPresent())
+            .forEach(
+                alert -> failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>()).add(alert));
+      }
+    });
+    return failed;
+  }
+
+  private Stream<Alert> firing(IncidentKey key) {
+    return timers.since(key).keySet().stream()
+        .flatMap(id -> acks.alert(id).stream())
+        .filter(alert -> !alert.isResolved(loop.now()));
+  }
+
+  /// Gives the pages that are due for an alert, latest first. The function is valid for one task of
+  /// the loop.
+  public Function<Alert, List<Page>> duePages(String group, String receiver) {
+    return duePages(new IncidentKey(group, receiver));
+  }
+
+  /// The steps of a receiver to other fixed receivers, earliest first.
+  public List<Escalation> of(String receiver) {
+    var steps = new ArrayList<>(terms.of(receiver).escalations());
+    steps.removeIf(step -> step.receiver().equals(receiver));
+    return steps;
+  }
+
+  /// Whether a receiver has steps, or falls back to one that consists of steps.
+  public boolean escalates(String receiver) {
+    return reach.escalates(receiver);
+  }
+
+  /// The other receivers that the steps of a receiver can notify, with their fallbacks.
+  public Set<String> receivers(String receiver) {
+    return escalates(receiver) ? reach.others(receiver) : Set.of();
+  }
+
+  /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
+  /// the escalation.
+  public void recordResolved(String group, String receiver, Set<Fingerprint> ended) {
+    timers.stop(new IncidentKey(group, receiver), ended);
+  }
+
+  /// The person whom a receiver reaches, or the receiver's name unless there is exactly one.
+  public String personOf(String receiver) {
+    return reach.personOf(receiver);
+  }
+
+  /// The acknowledgements that stop escalations.
+  public Acknowledgements acks() {
+    return acks;
+  }
+
+  /// When an alert's steps started or, if it is acknowledged, will start again. Empty until a flush
+  /// has had it unmuted.
+  public Optional<Instant> start(IncidentKey key, Fingerprint alert) {
+    return Optional.ofNullable(timers.since(key).get(alert))
+        .map(since -> timers.start(alert, since));
+  }
+
+  private Chain chain(IncidentKey key, Instant start) {
+    return reach.of(key.receiver(), start, loop.now(), deliveries.apply(key.group()));
+  }
+
+  private List<Page> pages(IncidentKey key, Instant start) {
+    return chain(key, start).pages();
+  }
+
+  private Function<Alert, List<Page>> duePages(IncidentKey key) {
+    Instant now = loop.now();
+    var byStart = new HashMap<Instant, List<Page>>();
+    return alert ->
+        start(key, alert.fingerprint())
+            .filter(start -> !alert.isResolved(now) && !start.isAfter(now))
+            .map(start ->
+                byStart.computeIfAbsent(
+                    start,
+                    _ ->
+                        chain(key, start).due(now).stream()
+                            .sorted(Comparator.comparing(Page::servedFrom).reversed())
+                            .toList()))
+            .orElse(List.of());
+  }
+
+  /// The last time at which a step was due for a receiver. A notification from before then must be
+  /// repeated.
+  ///
+  /// Only the oldest alert sets the pace of repeated steps, or a group would be repeated once for
+  /// each of its alerts. A step at the very start repeats nothing: it is the first notification,
+  /// even if members have disagreed about its time.
+  ///
+  /// @param alerts the unmuted firing alerts
+  public Optional<Instant> lastStep(
+      IncidentKey key, String receiver, Collection<Fingerprint> alerts) {
+    Instant now = loop.now();
+    Map<Fingerprint, Instant> since = timers.since(key);
+    var sinceByStart = new TreeMap<Instant, Instant>();
+    for (Fingerprint alert : alerts) {
+      Instant first = since.get(alert);
+      if (first != null) {
+        sinceByStart.put(timers.start(alert, first), first);
+      }
     }
-
-    /// Starts the timers.
-    ///
-    /// @param flusher flushes the group with the given key
-    public void open(Consumer<String> flusher) {
-        flush = flusher;
-        timers.open();
-        armAll();
-    }
-
-    /// Replaces the delivery policies.
-    public void use(DeliveryPolicies newTerms) {
-        terms = newTerms;
-        reach = reach.with(newTerms);
-        armAll();
-    }
-
-    /// Replaces the configuration. The delivery policies must be replaced next.
-    public void use(ReceiverGraph newReach) {
-        reach = newReach;
-    }
-
-    /// The configuration in force. Thread-safe.
-    public ReceiverGraph reach() {
-        return reach;
-    }
-
-    /// Sets how the notifications of each group have gone.
-    public void follow(Function<String, Deliveries> byGroup) {
-        deliveries = byGroup;
-    }
-
-    /// Starts, passes on and stops the timers of a group's alerts. The caller sends the pages that
-    /// are due at once.
-    public void flushed(GroupFlush flushed) {
-        var key = new IncidentKey(flushed.group(), flushed.receiver());
-        timers.flushed(flushed)
-                .ifPresent(start ->
-                        watches.computeIfAbsent(key, _ -> new Watch())
-                                .flushed
-                                .addAll(due(start, pages(key, start), loop.now())));
-        refused(key);
-    }
-
-    /// Stops the timers of muted alerts between flushes, and reports them.
-    public void stop(Predicate<Alert> isMuted, Stopped listener) {
-        for (IncidentKey key : List.copyOf(watches.keySet())) {
-            List<Alert> muted = firing(key).filter(isMuted).toList();
-            if (!muted.isEmpty()) {
-                timers.stop(
-                        key, muted.stream().map(Alert::fingerprint).collect(Collectors.toSet()));
-                listener.accept(key.group(), key.receiver(), muted);
-            }
-        }
-    }
-
-    /// Calls back with the key and the receiver of each group that has timers.
-    public void forEachGroup(BiConsumer<String, String> action) {
-        timers.forEachGroup(key -> action.accept(key.group(), key.receiver()));
-    }
-
-    /// When an earlier incident of the alert was acknowledged, unless that acknowledgement has
-    /// ended.
-    public Optional<Instant> earlierAcknowledgement(Alert alert) {
-        return acks.ofEarlierIncident(alert).map(Acknowledgement::at);
-    }
-
-    /// Removes the timers of the incidents before these, and ends their acknowledgements at a time.
-    public void restart(String group, String receiver, List<NewIncident> incidents, Instant at) {
-        var key = new IncidentKey(group, receiver);
-        Map<Fingerprint, Instant> since = timers.since(key);
-        var old = new HashSet<Fingerprint>();
-        for (NewIncident each : incidents) {
-            Fingerprint id = each.alert().fingerprint();
-            acks.endIfGivenBy(id, each.boundary(), at);
-            if (!since.getOrDefault(id, Instant.MAX).isAfter(each.boundary())) {
-                old.add(id);
-            }
-        }
-        timers.stop(key, old);
-    }
-
-    /// The chain of a group's alerts that have this start.
-    public Chain chain(String group, String receiver, Instant start) {
-        return chain(new IncidentKey(group, receiver), start);
-    }
-
-    /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
-    ///
-    /// @param hasGroup whether a group key and receiver still have a route
-    public Map<String, Set<Alert>> failed(BiPredicate<String, String> hasGroup) {
-        var failed = new HashMap<String, Set<Alert>>();
-        watches.forEach((key, watch) -> {
-            if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
-                firing(key)
-                        .filter(alert ->
-                                start(key, alert.fingerprint())
-                                        .filter(watch.failed::contains)
-                                        .isPresent())
-                        .forEach(alert ->
-                                failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>())
-                                        .add(alert));
-            }
+    var times = new TreeSet<Instant>();
+    sinceByStart
+        .headMap(now, true)
+        .forEach((start, first) -> {
+          for (Page page : pages(key, start)) {
+            page.latest(now)
+                .filter(_ -> page.receiver().equals(receiver))
+                .filter(_ -> !(page.cause() instanceof Page.Routed) || reach.isFirstStep(receiver))
+                .map(latest ->
+                    start.equals(sinceByStart.firstKey()) && latest.isAfter(page.first())
+                        ? latest
+                        : page.servedFrom())
+                .filter(first::isBefore)
+                .ifPresent(times::add);
+          }
         });
-        return failed;
-    }
+    return times.isEmpty() ? Optional.empty() : Optional.of(times.last());
+  }
 
-    private Stream<Alert> firing(IncidentKey key) {
-        return timers.since(key).keySet().stream()
-                .flatMap(id -> acks.alert(id).stream())
-                .filter(alert -> !alert.isResolved(loop.now()));
+  /// Reports that a delivery of a group has failed or recovered, which may move its later pages.
+  public void refused(IncidentKey key) {
+    if (watches.containsKey(key)) {
+      arm(key);
     }
+  }
 
-    /// Gives the pages that are due for an alert, latest first. The function is valid for one task
-    /// of the loop.
-    public Function<Alert, List<Page>> duePages(String group, String receiver) {
-        return duePages(new IncidentKey(group, receiver));
+  /// Collects changes, so that a thousand acknowledgements cost one pass over the incidents.
+  private <T> void note(Set<T> changes, T change) {
+    if (watches.isEmpty()) {
+      return;
     }
+    if (changedAlerts.isEmpty() && changedSchedules.isEmpty()) {
+      loop.after(Duration.ZERO, this::armChanged);
+    }
+    changes.add(change);
+  }
 
-    /// The steps of a receiver to other fixed receivers, earliest first.
-    public List<Escalation> of(String receiver) {
-        var steps = new ArrayList<>(terms.of(receiver).escalations());
-        steps.removeIf(step -> step.receiver().equals(receiver));
-        return steps;
-    }
+  private void armChanged() {
+    var affected = new ArrayList<IncidentKey>();
+    watches.forEach((key, watch) -> {
+      if (!Collections.disjoint(changedSchedules, watch.schedules)
+          || !Collections.disjoint(changedAlerts, timers.since(key).keySet())) {
+        affected.add(key);
+      }
+    });
+    changedAlerts.clear();
+    changedSchedules.clear();
+    affected.forEach(this::arm);
+  }
 
-    /// Whether a receiver has steps, or falls back to one that consists of steps.
-    public boolean escalates(String receiver) {
-        return reach.escalates(receiver);
-    }
+  private void armAll() {
+    timers.reloaded().forEach(this::arm);
+  }
 
-    /// The other receivers that the steps of a receiver can notify, with their fallbacks.
-    public Set<String> receivers(String receiver) {
-        return escalates(receiver) ? reach.others(receiver) : Set.of();
+  /// Looks at an incident in a task of its own, since the caller may be in the middle of a flush.
+  private void arm(IncidentKey key) {
+    if (flush != null) {
+      wake(key, watches.computeIfAbsent(key, _ -> new Watch()), Duration.ZERO);
     }
+  }
 
-    /// Forgets alerts that resolved without a notification, so that their next occurrence restarts
-    /// the escalation.
-    public void recordResolved(String group, String receiver, Set<Fingerprint> ended) {
-        timers.stop(new IncidentKey(group, receiver), ended);
+  private void wake(IncidentKey key, Watch watch, Duration delay) {
+    if (watch.timer != null) {
+      watch.timer.cancel();
     }
+    watch.timer = loop.after(delay, () -> check(key, watch));
+  }
 
-    /// The person whom a receiver reaches, or the receiver's name unless there is exactly one.
-    public String personOf(String receiver) {
-        return reach.personOf(receiver);
+  /// Flushes the group if a page has become due, and waits for the next page or handoff.
+  private void check(IncidentKey key, Watch watch) {
+    Instant now = loop.now();
+    var starts = new HashSet<Instant>();
+    timers.since(key).forEach((alert, since) -> starts.add(timers.start(alert, since)));
+    if (starts.isEmpty() || !escalates(key.receiver())) {
+      watches.remove(key);
+      return;
     }
+    var due = new HashSet<Due>();
+    var upcoming = new TreeSet<Instant>();
+    watch.schedules = new HashSet<>();
+    watch.failed.retainAll(starts);
+    for (Instant start : starts) {
+      Chain chain = chain(key, start);
+      due.addAll(due(start, chain.pages(), now));
+      chain.pages().forEach(page -> page.next(now).ifPresent(upcoming::add));
+      chain.changesAt().ifPresent(upcoming::add);
+      watch.schedules.addAll(chain.schedules());
+      if (chain.hasFailed()) {
+        watch.failed.add(start);
+      } else if (watch.failed.contains(start)
+          && chain.hasReached(deliveries.apply(key.group()), now)) {
+        watch.failed.remove(start);
+      }
+    }
+    if (!upcoming.isEmpty()) {
+      wake(key, watch, Duration.between(now, upcoming.first()));
+    }
+    boolean isNew = !watch.flushed.containsAll(due);
+    watch.flushed = due;
+    if (isNew && flush != null) {
+      flush.accept(key.group());
+    }
+  }
 
-    /// The acknowledgements that stop escalations.
-    public Acknowledgements acks() {
-        return acks;
-    }
-
-    /// When an alert's steps started or, if it is acknowledged, will start again. Empty until a
-    /// flush has had it unmuted.
-    public Optional<Instant> start(IncidentKey key, Fingerprint alert) {
-        return Optional.ofNullable(timers.since(key).get(alert))
-                .map(since -> timers.start(alert, since));
-    }
-
-    private Chain chain(IncidentKey key, Instant start) {
-        return reach.of(key.receiver(), start, loop.now(), deliveries.apply(key.group()));
-    }
-
-    private List<Page> pages(IncidentKey key, Instant start) {
-        return chain(key, start).pages();
-    }
-
-    private Function<Alert, List<Page>> duePages(IncidentKey key) {
-        Instant now = loop.now();
-        var byStart = new HashMap<Instant, List<Page>>();
-        return alert ->
-                start(key, alert.fingerprint())
-                        .filter(start -> !alert.isResolved(now) && !start.isAfter(now))
-                        .map(start ->
-                                byStart.computeIfAbsent(
-                                        start,
-                                        _ ->
-                                                chain(key, start).due(now).stream()
-                                                        .sorted(
-                                                                Comparator.comparing(
-                                                                                Page::servedFrom)
-                                                                        .reversed())
-                                                        .toList()))
-                        .orElse(List.of());
-    }
-
-    /// The last time at which a step was due for a receiver. A notification from before then must
-    /// be repeated.
-    ///
-    /// Only the oldest alert sets the pace of repeated steps, or a group would be repeated once for
-    /// each of its alerts. A step at the very start repeats nothing: it is the first notification,
-    /// even if members have disagreed about its time.
-    ///
-    /// @param alerts the unmuted firing alerts
-    public Optional<Instant> lastStep(
-            IncidentKey key, String receiver, Collection<Fingerprint> alerts) {
-        Instant now = loop.now();
-        Map<Fingerprint, Instant> since = timers.since(key);
-        var sinceByStart = new TreeMap<Instant, Instant>();
-        for (Fingerprint alert : alerts) {
-            Instant first = since.get(alert);
-            if (first != null) {
-                sinceByStart.put(timers.start(alert, first), first);
-            }
-        }
-        var times = new TreeSet<Instant>();
-        sinceByStart
-                .headMap(now, true)
-                .forEach((start, first) -> {
-                    for (Page page : pages(key, start)) {
-                        page.latest(now)
-                                .filter(_ -> page.receiver().equals(receiver))
-                                .filter(_ ->
-                                        !(page.cause() instanceof Page.Routed)
-                                                || reach.isFirstStep(receiver))
-                                .map(latest ->
-                                        start.equals(sinceByStart.firstKey())
-                                                        && latest.isAfter(page.first())
-                                                ? latest
-                                                : page.servedFrom())
-                                .filter(first::isBefore)
-                                .ifPresent(times::add);
-                    }
-                });
-        return times.isEmpty() ? Optional.empty() : Optional.of(times.last());
-    }
-
-    /// Reports that a delivery of a group has failed or recovered, which may move its later pages.
-    public void refused(IncidentKey key) {
-        if (watches.containsKey(key)) {
-            arm(key);
-        }
-    }
-
-    /// Collects changes, so that a thousand acknowledgements cost one pass over the incidents.
-    private <T> void note(Set<T> changes, T change) {
-        if (watches.isEmpty()) {
-            return;
-        }
-        if (changedAlerts.isEmpty() && changedSchedules.isEmpty()) {
-            loop.after(Duration.ZERO, this::armChanged);
-        }
-        changes.add(change);
-    }
-
-    private void armChanged() {
-        var affected = new ArrayList<IncidentKey>();
-        watches.forEach((key, watch) -> {
-            if (!Collections.disjoint(changedSchedules, watch.schedules)
-                    || !Collections.disjoint(changedAlerts, timers.since(key).keySet())) {
-                affected.add(key);
-            }
-        });
-        changedAlerts.clear();
-        changedSchedules.clear();
-        affected.forEach(this::arm);
-    }
-
-    private void armAll() {
-        timers.reloaded().forEach(this::arm);
-    }
-
-    /// Looks at an incident in a task of its own, since the caller may be in the middle of a flush.
-    private void arm(IncidentKey key) {
-        if (flush != null) {
-            wake(key, watches.computeIfAbsent(key, _ -> new Watch()), Duration.ZERO);
-        }
-    }
-
-    private void wake(IncidentKey key, Watch watch, Duration delay) {
-        if (watch.timer != null) {
-            watch.timer.cancel();
-        }
-        watch.timer = loop.after(delay, () -> check(key, watch));
-    }
-
-    /// Flushes the group if a page has become due, and waits for the next page or handoff.
-    private void check(IncidentKey key, Watch watch) {
-        Instant now = loop.now();
-        var starts = new HashSet<Instant>();
-        timers.since(key).forEach((alert, since) -> starts.add(timers.start(alert, since)));
-        if (starts.isEmpty() || !escalates(key.receiver())) {
-            watches.remove(key);
-            return;
-        }
-        var due = new HashSet<Due>();
-        var upcoming = new TreeSet<Instant>();
-        watch.schedules = new HashSet<>();
-        watch.failed.retainAll(starts);
-        for (Instant start : starts) {
-            Chain chain = chain(key, start);
-            due.addAll(due(start, chain.pages(), now));
-            chain.pages().forEach(page -> page.next(now).ifPresent(upcoming::add));
-            chain.changesAt().ifPresent(upcoming::add);
-            watch.schedules.addAll(chain.schedules());
-            if (chain.hasFailed()) {
-                watch.failed.add(start);
-            } else if (watch.failed.contains(start)
-                    && chain.hasReached(deliveries.apply(key.group()), now)) {
-                watch.failed.remove(start);
-            }
-        }
-        if (!upcoming.isEmpty()) {
-            wake(key, watch, Duration.between(now, upcoming.first()));
-        }
-        boolean isNew = !watch.flushed.containsAll(due);
-        watch.flushed = due;
-        if (isNew && flush != null) {
-            flush.accept(key.group());
-        }
-    }
-
-    private static List<Due> due(Instant start, List<Page> pages, Instant now) {
-        var due = new ArrayList<Due>();
-        pages.forEach(page ->
-                page.latest(now)
-                        .map(at -> at.equals(page.first()) ? page.servedFrom() : at)
-                        .ifPresent(at -> due.add(new Due(start, page.receiver(), at))));
-        return due;
-    }
+  private static List<Due> due(Instant start, List<Page> pages, Instant now) {
+    var due = new ArrayList<Due>();
+    pages.forEach(page ->
+        page.latest(now)
+            .map(at -> at.equals(page.first()) ? page.servedFrom() : at)
+            .ifPresent(at -> due.add(new Due(start, page.receiver(), at))));
+    return due;
+  }
 }

@@ -1,12 +1,5 @@
 package tocsin.incident;
 
-import tocsin.alert.Alert;
-import tocsin.duration.Instants;
-import tocsin.labels.Fingerprint;
-import tocsin.loop.EventLoop;
-import tocsin.oncall.GroupFlush;
-import tocsin.replica.ReplicatedMap;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +11,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import tocsin.alert.Alert;
+import tocsin.duration.Instants;
+import tocsin.labels.Fingerprint;
+import tocsin.loop.EventLoop;
+import tocsin.oncall.GroupFlush;
+import tocsin.replica.ReplicatedMap;
 
 /// Keeps the time from which the steps of each alert count. Confined to the loop of its map.
 ///
@@ -28,223 +27,213 @@ import java.util.function.Consumer;
 ///   pods keep being replaced still escalates.
 /// - It moves with the alert when an edit of the routes changes the group's key.
 final class StepTimers {
-    /// Members that flush this soon after the scheduled time take that as the start, and so agree.
-    private static final Duration PUNCTUAL = Duration.ofSeconds(1);
+  /// Members that flush this soon after the scheduled time take that as the start, and so agree.
+  private static final Duration PUNCTUAL = Duration.ofSeconds(1);
 
-    /// Each new group routes this many resolved alerts after a reload. The timers of others are
-    /// lost.
-    private static final int MAX_ENDED = 100;
+  /// Each new group routes this many resolved alerts after a reload. The timers of others are lost.
+  private static final int MAX_ENDED = 100;
 
-    private final ReplicatedMap<IncidentKey, Incident> map;
-    private final Acknowledgements acks;
-    private final EventLoop loop;
-    private final Consumer<IncidentKey> listener;
+  private final ReplicatedMap<IncidentKey, Incident> map;
+  private final Acknowledgements acks;
+  private final EventLoop loop;
+  private final Consumer<IncidentKey> listener;
 
-    /// The groups that had a timer for an alert at the last reload, until the alert is flushed.
-    private final Map<RoutedAlert, List<IncidentKey>> beforeReload = new HashMap<>();
+  /// The groups that had a timer for an alert at the last reload, until the alert is flushed.
+  private final Map<RoutedAlert, List<IncidentKey>> beforeReload = new HashMap<>();
 
-    /// Those of them that had resolved. They join no new group, but their timers pass on to it.
-    private final List<Alert> endedBeforeReload = new ArrayList<>();
+  /// Those of them that had resolved. They join no new group, but their timers pass on to it.
+  private final List<Alert> endedBeforeReload = new ArrayList<>();
 
-    private Instant reloadedAt = Instant.EPOCH;
-    private boolean isOpen;
+  private Instant reloadedAt = Instant.EPOCH;
+  private boolean isOpen;
 
-    private record RoutedAlert(String receiver, Fingerprint alert) {}
+  private record RoutedAlert(String receiver, Fingerprint alert) {}
 
-    /// @param listener gets the groups whose timers have changed, on any member
-    StepTimers(
-            ReplicatedMap<IncidentKey, Incident> map,
-            Acknowledgements acks,
-            EventLoop loop,
-            Consumer<IncidentKey> listener) {
-        this.map = map;
-        this.acks = acks;
-        this.loop = loop;
-        this.listener = listener;
-        map.watch(this::changed);
+  /// @param listener gets the groups whose timers have changed, on any member
+  StepTimers(
+      ReplicatedMap<IncidentKey, Incident> map,
+      Acknowledgements acks,
+      EventLoop loop,
+      Consumer<IncidentKey> listener) {
+    this.map = map;
+    this.acks = acks;
+    this.loop = loop;
+    this.listener = listener;
+    map.watch(this::changed);
+  }
+
+  /// Call it once the state of peers has arrived.
+  void open() {
+    isOpen = true;
+  }
+
+  /// Notes the groups of all timers, whose routes may have changed, and returns them.
+  List<IncidentKey> reloaded() {
+    var keys = new ArrayList<IncidentKey>(map.size());
+    reloadedAt = loop.now();
+    beforeReload.clear();
+    endedBeforeReload.clear();
+    map.forEach((key, incident) -> {
+      keys.add(key);
+      for (Fingerprint id : incident.since().keySet()) {
+        beforeReload
+            .computeIfAbsent(new RoutedAlert(key.receiver(), id), _ -> new ArrayList<>(1))
+            .add(key);
+        acks.alert(id)
+            .filter(alert -> alert.isResolved(reloadedAt) && endedBeforeReload.size() < MAX_ENDED)
+            .ifPresent(endedBeforeReload::add);
+      }
+    });
+    return keys;
+  }
+
+  void forEachGroup(Consumer<IncidentKey> action) {
+    map.forEach((key, incident) -> {
+      if (!incident.since().isEmpty()) {
+        action.accept(key);
+      }
+    });
+  }
+
+  /// The stored times of a group, which know nothing of acknowledgements.
+  Map<Fingerprint, Instant> since(IncidentKey key) {
+    return map.get(key).map(Incident::since).orElse(Map.of());
+  }
+
+  /// When an alert's steps started or, if it is acknowledged, will start again.
+  Instant start(Fingerprint alert, Instant since) {
+    return acks.end(alert).filter(since::isBefore).orElse(since);
+  }
+
+  /// Applies a flush, and returns the start of the timers that are new in it, if any is.
+  Optional<Instant> flushed(GroupFlush flush) {
+    Instant now = loop.now();
+    Instant scheduled = flush.scheduled();
+    Instant start =
+        scheduled.isBefore(now) && scheduled.plus(PUNCTUAL).isAfter(now) ? scheduled : now;
+    var key = new IncidentKey(flush.group(), flush.receiver());
+    Incident known = map.get(key).orElse(Incident.NEW);
+    var since = new HashMap<>(known.since());
+    adoptMoved(flush, since);
+    since.replaceAll((_, first) -> Instants.unlessFromFuture(first, start));
+    flush.firing().forEach(id -> since.putIfAbsent(id, start));
+
+    since.keySet().removeAll(flush.muted());
+    passOnEnded(flush, since);
+    boolean isStale = !since.isEmpty() && known.at().plus(flush.refresh()).isBefore(now);
+    if (isStale || !since.equals(known.since())) {
+      map.put(key, new Incident(since, now));
     }
+    return known.since().keySet().containsAll(flush.firing())
+        ? Optional.empty()
+        : Optional.of(start);
+  }
 
-    /// Call it once the state of peers has arrived.
-    void open() {
-        isOpen = true;
+  /// Takes over the timers that the alerts had in groups to which no route leads them any more.
+  private void adoptMoved(GroupFlush flush, Map<Fingerprint, Instant> since) {
+    if (beforeReload.isEmpty()) {
+      return;
     }
+    var moved = new HashMap<IncidentKey, Set<Fingerprint>>();
+    var ended = new HashSet<Fingerprint>();
+    if (since.isEmpty() && loop.now().isBefore(reloadedAt.plus(flush.interval()))) {
+      endedBeforeReload.stream()
+          .filter(alert -> flush.isRouted().test(alert, flush.group()))
+          .forEach(alert -> ended.add(alert.fingerprint()));
+    }
+    for (Set<Fingerprint> ids : List.of(flush.firing(), flush.muted(), ended)) {
+      for (Fingerprint id : ids) {
+        List<IncidentKey> keys = beforeReload.remove(new RoutedAlert(flush.receiver(), id));
+        for (IncidentKey old : keys == null ? List.<IncidentKey>of() : keys) {
+          acks.alert(id)
+              .filter(alert ->
+                  !old.group().equals(flush.group()) && !alert.startsAt().isAfter(reloadedAt))
+              .filter(alert -> !flush.isRouted().test(alert, old.group()))
+              .ifPresent(_ -> moved.computeIfAbsent(old, _ -> new HashSet<>()).add(id));
+        }
+      }
+    }
+    // An entry that nobody has refreshed lost its group long before this reload.
+    Instant oldest = reloadedAt.minus(flush.refresh()).minus(flush.interval());
+    moved.forEach((old, ids) -> {
+      map.get(old)
+          .filter(incident -> incident.at().isAfter(oldest))
+          .ifPresent(
+              incident -> ids.forEach(id -> since.computeIfAbsent(id, incident.since()::get)));
+      stop(old, ids);
+    });
+  }
 
-    /// Notes the groups of all timers, whose routes may have changed, and returns them.
-    List<IncidentKey> reloaded() {
-        var keys = new ArrayList<IncidentKey>(map.size());
-        reloadedAt = loop.now();
-        beforeReload.clear();
-        endedBeforeReload.clear();
-        map.forEach((key, incident) -> {
-            keys.add(key);
-            for (Fingerprint id : incident.since().keySet()) {
-                beforeReload
-                        .computeIfAbsent(
-                                new RoutedAlert(key.receiver(), id), _ -> new ArrayList<>(1))
-                        .add(key);
-                acks.alert(id)
-                        .filter(alert ->
-                                alert.isResolved(reloadedAt)
-                                        && endedBeforeReload.size() < MAX_ENDED)
-                        .ifPresent(endedBeforeReload::add);
-            }
+  /// Removes the alerts that have ended. The others take the earliest start among them, unless they
+  /// began over a flush later.
+  private void passOnEnded(GroupFlush flush, Map<Fingerprint, Instant> since) {
+    var ended = new HashMap<Fingerprint, Instant>();
+    since.forEach((id, first) -> {
+      if (!flush.firing().contains(id) && hasEnded(id, first)) {
+        ended.put(id, start(id, first));
+      }
+    });
+    since.keySet().removeAll(ended.keySet());
+    ended.entrySet().stream()
+        .min(Map.Entry.<Fingerprint, Instant>comparingByValue().thenComparing(Map.Entry::getKey))
+        .ifPresent(oldest ->
+            acks.alert(oldest.getKey())
+                .ifPresent(replaced -> {
+                  Instant latest = replaced.endsAt().plus(flush.interval());
+                  since.replaceAll((id, own) ->
+                      oldest.getValue().isBefore(own) && hasStartedBy(id, latest)
+                          ? oldest.getValue()
+                          : own);
+                }));
+  }
+
+  private boolean hasStartedBy(Fingerprint id, Instant time) {
+    return acks.alert(id).filter(alert -> !alert.startsAt().isAfter(time)).isPresent();
+  }
+
+  /// An unknown alert of a recent entry may still be on its way to this member.
+  private boolean hasEnded(Fingerprint id, Instant since) {
+    Instant now = loop.now();
+    return acks.alert(id)
+        .map(alert -> alert.isResolved(now))
+        .orElseGet(() -> since.plus(Acknowledgements.STANDARD).isBefore(now));
+  }
+
+  /// Removes timers.
+  void stop(IncidentKey key, Set<Fingerprint> alerts) {
+    map.get(key)
+        .filter(known -> !Collections.disjoint(known.since().keySet(), alerts))
+        .ifPresent(known -> map.put(key, known.without(alerts)));
+  }
+
+  /// A member that flushes before it has received the entry writes later starts, and they win the
+  /// merge. Those who know the earlier ones write them back.
+  private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {
+    var earlier = new HashMap<Fingerprint, Instant>();
+    Map<Fingerprint, Instant> known = before.map(Incident::since).orElse(Map.of());
+    after
+        .map(Incident::since)
+        .orElse(Map.of())
+        .forEach((id, since) -> {
+          Instant first = known.get(id);
+          if (first != null && first.plus(PUNCTUAL).isBefore(since) && hasStartedBy(id, first)) {
+            earlier.put(id, first);
+          }
         });
-        return keys;
+    // A member that has been away may have missed a silence, after which the later start is
+    // right.
+    if (earlier.isEmpty() || !isOpen) {
+      listener.accept(key);
+      return;
     }
-
-    void forEachGroup(Consumer<IncidentKey> action) {
-        map.forEach((key, incident) -> {
-            if (!incident.since().isEmpty()) {
-                action.accept(key);
-            }
-        });
-    }
-
-    /// The stored times of a group, which know nothing of acknowledgements.
-    Map<Fingerprint, Instant> since(IncidentKey key) {
-        return map.get(key).map(Incident::since).orElse(Map.of());
-    }
-
-    /// When an alert's steps started or, if it is acknowledged, will start again.
-    Instant start(Fingerprint alert, Instant since) {
-        return acks.end(alert).filter(since::isBefore).orElse(since);
-    }
-
-    /// Applies a flush, and returns the start of the timers that are new in it, if any is.
-    Optional<Instant> flushed(GroupFlush flush) {
-        Instant now = loop.now();
-        Instant scheduled = flush.scheduled();
-        Instant start =
-                scheduled.isBefore(now) && scheduled.plus(PUNCTUAL).isAfter(now) ? scheduled : now;
-        var key = new IncidentKey(flush.group(), flush.receiver());
-        Incident known = map.get(key).orElse(Incident.NEW);
-        var since = new HashMap<>(known.since());
-        adoptMoved(flush, since);
-        since.replaceAll((_, first) -> Instants.unlessFromFuture(first, start));
-        flush.firing().forEach(id -> since.putIfAbsent(id, start));
-
-        since.keySet().removeAll(flush.muted());
-        passOnEnded(flush, since);
-        boolean isStale = !since.isEmpty() && known.at().plus(flush.refresh()).isBefore(now);
-        if (isStale || !since.equals(known.since())) {
-            map.put(key, new Incident(since, now));
-        }
-        return known.since().keySet().containsAll(flush.firing())
-                ? Optional.empty()
-                : Optional.of(start);
-    }
-
-    /// Takes over the timers that the alerts had in groups to which no route leads them any more.
-    private void adoptMoved(GroupFlush flush, Map<Fingerprint, Instant> since) {
-        if (beforeReload.isEmpty()) {
-            return;
-        }
-        var moved = new HashMap<IncidentKey, Set<Fingerprint>>();
-        var ended = new HashSet<Fingerprint>();
-        if (since.isEmpty() && loop.now().isBefore(reloadedAt.plus(flush.interval()))) {
-            endedBeforeReload.stream()
-                    .filter(alert -> flush.isRouted().test(alert, flush.group()))
-                    .forEach(alert -> ended.add(alert.fingerprint()));
-        }
-        for (Set<Fingerprint> ids : List.of(flush.firing(), flush.muted(), ended)) {
-            for (Fingerprint id : ids) {
-                List<IncidentKey> keys = beforeReload.remove(new RoutedAlert(flush.receiver(), id));
-                for (IncidentKey old : keys == null ? List.<IncidentKey>of() : keys) {
-                    acks.alert(id)
-                            .filter(alert ->
-                                    !old.group().equals(flush.group())
-                                            && !alert.startsAt().isAfter(reloadedAt))
-                            .filter(alert -> !flush.isRouted().test(alert, old.group()))
-                            .ifPresent(
-                                    _ -> moved.computeIfAbsent(old, _ -> new HashSet<>()).add(id));
-                }
-            }
-        }
-        // An entry that nobody has refreshed lost its group long before this reload.
-        Instant oldest = reloadedAt.minus(flush.refresh()).minus(flush.interval());
-        moved.forEach((old, ids) -> {
-            map.get(old)
-                    .filter(incident -> incident.at().isAfter(oldest))
-                    .ifPresent(incident ->
-                            ids.forEach(id -> since.computeIfAbsent(id, incident.since()::get)));
-            stop(old, ids);
-        });
-    }
-
-    /// Removes the alerts that have ended. The others take the earliest start among them, unless
-    /// they began over a flush later.
-    private void passOnEnded(GroupFlush flush, Map<Fingerprint, Instant> since) {
-        var ended = new HashMap<Fingerprint, Instant>();
-        since.forEach((id, first) -> {
-            if (!flush.firing().contains(id) && hasEnded(id, first)) {
-                ended.put(id, start(id, first));
-            }
-        });
-        since.keySet().removeAll(ended.keySet());
-        ended.entrySet().stream()
-                .min(
-                        Map.Entry.<Fingerprint, Instant>comparingByValue()
-                                .thenComparing(Map.Entry::getKey))
-                .ifPresent(oldest ->
-                        acks.alert(oldest.getKey())
-                                .ifPresent(replaced -> {
-                                    Instant latest = replaced.endsAt().plus(flush.interval());
-                                    since.replaceAll((id, own) ->
-                                            oldest.getValue().isBefore(own)
-                                                            && hasStartedBy(id, latest)
-                                                    ? oldest.getValue()
-                                                    : own);
-                                }));
-    }
-
-    private boolean hasStartedBy(Fingerprint id, Instant time) {
-        return acks.alert(id).filter(alert -> !alert.startsAt().isAfter(time)).isPresent();
-    }
-
-    /// An unknown alert of a recent entry may still be on its way to this member.
-    private boolean hasEnded(Fingerprint id, Instant since) {
-        Instant now = loop.now();
-        return acks.alert(id)
-                .map(alert -> alert.isResolved(now))
-                .orElseGet(() -> since.plus(Acknowledgements.STANDARD).isBefore(now));
-    }
-
-    /// Removes timers.
-    void stop(IncidentKey key, Set<Fingerprint> alerts) {
-        map.get(key)
-                .filter(known -> !Collections.disjoint(known.since().keySet(), alerts))
-                .ifPresent(known -> map.put(key, known.without(alerts)));
-    }
-
-    /// A member that flushes before it has received the entry writes later starts, and they win the
-    /// merge. Those who know the earlier ones write them back.
-    private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {
-        var earlier = new HashMap<Fingerprint, Instant>();
-        Map<Fingerprint, Instant> known = before.map(Incident::since).orElse(Map.of());
-        after.map(Incident::since)
-                .orElse(Map.of())
-                .forEach((id, since) -> {
-                    Instant first = known.get(id);
-                    if (first != null
-                            && first.plus(PUNCTUAL).isBefore(since)
-                            && hasStartedBy(id, first)) {
-                        earlier.put(id, first);
-                    }
-                });
-        // A member that has been away may have missed a silence, after which the later start is
-        // right.
-        if (earlier.isEmpty() || !isOpen) {
-            listener.accept(key);
-            return;
-        }
-        loop.after(
-                Duration.ZERO,
-                () ->
-                        map.get(key)
-                                .ifPresent(incident -> {
-                                    var restored = new HashMap<>(incident.since());
-                                    earlier.forEach(restored::replace);
-                                    map.put(key, new Incident(restored, incident.at()));
-                                }));
-    }
+    loop.after(
+        Duration.ZERO,
+        () ->
+            map.get(key)
+                .ifPresent(incident -> {
+                  var restored = new HashMap<>(incident.since());
+                  earlier.forEach(restored::replace);
+                  map.put(key, new Incident(restored, incident.at()));
+                }));
+  }
 }

@@ -1,10 +1,5 @@
 package tocsin.inhibit;
 
-import tocsin.alert.Alert;
-import tocsin.inhibit.ChoiceSchema.Choice;
-import tocsin.labels.Fingerprint;
-import tocsin.replica.ReplicatedMap;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -13,80 +8,82 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import tocsin.alert.Alert;
+import tocsin.inhibit.ChoiceSchema.Choice;
+import tocsin.labels.Fingerprint;
+import tocsin.replica.ReplicatedMap;
 
 /// Chooses the alert of a [Cycle] that is sent. It reads only replicated state, so members agree. A
 /// flush records the choice, and the alert then stays chosen while it fires, whatever joins its
 /// cycle or silences it. Confined to the loop of its map.
 public final class CycleChoices {
-    /// How long a choice outlasts its last renewal. Late samples are judged by it too.
-    private static final Duration RETENTION = Duration.ofDays(8);
+  /// How long a choice outlasts its last renewal. Late samples are judged by it too.
+  private static final Duration RETENTION = Duration.ofDays(8);
 
-    private static final Duration RENEW_INTERVAL = Duration.ofDays(1);
+  private static final Duration RENEW_INTERVAL = Duration.ofDays(1);
 
-    private final ReplicatedMap<Fingerprint, Choice> map;
-    private final InstantSource clock;
+  private final ReplicatedMap<Fingerprint, Choice> map;
+  private final InstantSource clock;
 
-    /// What the choice of an alert would achieve.
-    public enum Prospect {
-        /// A receiver has it already.
-        NOTIFIED,
-        /// It would be sent.
-        DELIVERABLE,
-        /// It is silenced, or its routes are muted or discard it.
-        UNDELIVERABLE
+  /// What the choice of an alert would achieve.
+  public enum Prospect {
+    /// A receiver has it already.
+    NOTIFIED,
+    /// It would be sent.
+    DELIVERABLE,
+    /// It is silenced, or its routes are muted or discard it.
+    UNDELIVERABLE
+  }
+
+  private record Candidate(Alert alert, Prospect prospect) {
+    static final Comparator<Candidate> ORDER =
+        Comparator.comparing((Candidate each) -> each.prospect == Prospect.UNDELIVERABLE)
+            .thenComparing(Candidate::alert, Cycle.BY_SEVERITY)
+            .thenComparing(Candidate::prospect)
+            .thenComparing(Candidate::alert, Cycle.ORDER);
+  }
+
+  /// Uses the choices that a map has recovered.
+  public CycleChoices(ReplicatedMap<Fingerprint, Choice> map, InstantSource clock) {
+    this.map = map;
+    this.clock = clock;
+  }
+
+  /// Returns the alert that was chosen before. Otherwise it is the most severe one that reaches a
+  /// receiver; among equals, one that needs no further page, and then the oldest.
+  public Alert choose(List<Alert> candidates, Function<Alert, Prospect> prospects) {
+    Optional<Alert> earlier = candidates.stream().filter(this::wasChosen).min(Cycle.ORDER);
+    if (earlier.isPresent()) {
+      return earlier.get();
     }
+    List<Candidate> all =
+        candidates.stream().map(each -> new Candidate(each, prospects.apply(each))).toList();
+    return Collections.min(all, Candidate.ORDER).alert();
+  }
 
-    private record Candidate(Alert alert, Prospect prospect) {
-        static final Comparator<Candidate> ORDER =
-                Comparator.comparing((Candidate each) -> each.prospect == Prospect.UNDELIVERABLE)
-                        .thenComparing(Candidate::alert, Cycle.BY_SEVERITY)
-                        .thenComparing(Candidate::prospect)
-                        .thenComparing(Candidate::alert, Cycle.ORDER);
-    }
+  /// Whether this occurrence of an alert is on record.
+  public boolean wasChosen(Alert alert) {
+    return choiceOf(alert).isPresent();
+  }
 
-    /// Uses the choices that a map has recovered.
-    public CycleChoices(ReplicatedMap<Fingerprint, Choice> map, InstantSource clock) {
-        this.map = map;
-        this.clock = clock;
-    }
+  private Optional<Choice> choiceOf(Alert alert) {
+    return map.get(alert.fingerprint())
+        .filter(choice ->
+            (alert.hasNoStart() || !alert.startsAt().isAfter(choice.startsAt()))
+                && !alert.isResolved(choice.startsAt()));
+  }
 
-    /// Returns the alert that was chosen before. Otherwise it is the most severe one that reaches a
-    /// receiver; among equals, one that needs no further page, and then the oldest.
-    public Alert choose(List<Alert> candidates, Function<Alert, Prospect> prospects) {
-        Optional<Alert> earlier = candidates.stream().filter(this::wasChosen).min(Cycle.ORDER);
-        if (earlier.isPresent()) {
-            return earlier.get();
-        }
-        List<Candidate> all =
-                candidates.stream()
-                        .map(each -> new Candidate(each, prospects.apply(each)))
-                        .toList();
-        return Collections.min(all, Candidate.ORDER).alert();
+  /// Records or renews a choice. One that reaches nobody stays open, for the first alert of the
+  /// cycle that can be sent.
+  public void keep(Alert chosen, Function<Alert, Prospect> prospects) {
+    Instant expiry = clock.instant().plus(RETENTION);
+    boolean isDue =
+        choiceOf(chosen)
+            .map(known -> known.expiresAt().plus(RENEW_INTERVAL).isBefore(expiry))
+            .orElseGet(() -> prospects.apply(chosen) != Prospect.UNDELIVERABLE);
+    if (isDue) {
+      Instant start = chosen.hasNoStart() ? clock.instant() : chosen.startsAt();
+      var _ = map.put(chosen.fingerprint(), new Choice(start, expiry));
     }
-
-    /// Whether this occurrence of an alert is on record.
-    public boolean wasChosen(Alert alert) {
-        return choiceOf(alert).isPresent();
-    }
-
-    private Optional<Choice> choiceOf(Alert alert) {
-        return map.get(alert.fingerprint())
-                .filter(choice ->
-                        (alert.hasNoStart() || !alert.startsAt().isAfter(choice.startsAt()))
-                                && !alert.isResolved(choice.startsAt()));
-    }
-
-    /// Records or renews a choice. One that reaches nobody stays open, for the first alert of the
-    /// cycle that can be sent.
-    public void keep(Alert chosen, Function<Alert, Prospect> prospects) {
-        Instant expiry = clock.instant().plus(RETENTION);
-        boolean isDue =
-                choiceOf(chosen)
-                        .map(known -> known.expiresAt().plus(RENEW_INTERVAL).isBefore(expiry))
-                        .orElseGet(() -> prospects.apply(chosen) != Prospect.UNDELIVERABLE);
-        if (isDue) {
-            Instant start = chosen.hasNoStart() ? clock.instant() : chosen.startsAt();
-            var _ = map.put(chosen.fingerprint(), new Choice(start, expiry));
-        }
-    }
+  }
 }

@@ -1,9 +1,16 @@
 package tocsin.late;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
@@ -44,236 +51,220 @@ import tocsin.replica.Replication;
 import tocsin.routing.Route;
 import tocsin.silence.Silences;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-
 /// The entry to the pipeline's handling of late samples, and the owner of its five maps. Muting
 /// needs it before the dispatcher exists, so it takes alerts only after [#connect]. Confined to the
 /// pipeline's loop.
 public final class LateAlerts {
-    private final EventLoop loop;
-    private final Replication replication;
-    private final Duration keepResolved;
-    private final MemoryPool memory;
-    private final PrometheusRegistry registry;
-    private final BacklogTable missed;
-    private final Holds holds;
-    private final MuteExemptions exemptions;
-    private @Nullable Backlog backlog;
+  private final EventLoop loop;
+  private final Replication replication;
+  private final Duration keepResolved;
+  private final MemoryPool memory;
+  private final PrometheusRegistry registry;
+  private final BacklogTable missed;
+  private final Holds holds;
+  private final MuteExemptions exemptions;
+  private @Nullable Backlog backlog;
 
-    /// The rest of the pipeline.
-    public record Dependencies(
-            Peers peers,
-            AlertStore alerts,
-            Silences silences,
-            CycleChoices choices,
-            Dispatcher dispatcher,
-            Notifications notifications,
-            ReplicatedMap<LogKey, SharedEntry> log,
-            Recorder recorder) {}
+  /// The rest of the pipeline.
+  public record Dependencies(
+      Peers peers,
+      AlertStore alerts,
+      Silences silences,
+      CycleChoices choices,
+      Dispatcher dispatcher,
+      Notifications notifications,
+      ReplicatedMap<LogKey, SharedEntry> log,
+      Recorder recorder) {}
 
-    /// The pipeline's current configuration, and the changes that are asked of it.
-    public interface Host {
-        Route route();
+  /// The pipeline's current configuration, and the changes that are asked of it.
+  public interface Host {
+    Route route();
 
-        List<Receiver> receivers();
+    List<Receiver> receivers();
 
-        ReceiverGraph reach();
+    ReceiverGraph reach();
 
-        List<InhibitRule> inhibitRules();
+    List<InhibitRule> inhibitRules();
 
-        List<MuteStage> timeIntervals();
+    List<MuteStage> timeIntervals();
 
-        /// Replaces a stored alert, and returns false if a limit rejected it.
-        ///
-        /// @param origin what the history says about it
-        boolean replace(Alert alert, String origin);
-
-        /// Called when [LateAlerts#asSource] may have changed for an alert.
-        void sourceChanged(Alert alert);
-
-        /// Called on every member when an alert fires again during its hold, with the end that it
-        /// would have got.
-        void holdEnded(Fingerprint alert, Instant heldEnd);
-    }
-
-    /// The alerts of rules, after the backlog has taken its share.
+    /// Replaces a stored alert, and returns false if a limit rejected it.
     ///
-    /// @param passed the alerts for the alert store
-    /// @param persisted completes once the others are durable
-    public record Admitted(List<Alert> passed, CompletableFuture<Void> persisted) {}
+    /// @param origin what the history says about it
+    boolean replace(Alert alert, String origin);
 
-    /// Why a route would not have notified a missed incident.
-    ///
-    /// @param text names the alerts and silences of any team
-    public record Skipped(Reason reason, String text) {}
+    /// Called when [LateAlerts#asSource] may have changed for an alert.
+    void sourceChanged(Alert alert);
 
-    /// @param isSource whether an alert can inhibit another
-    public LateAlerts(
-            EventLoop loop,
-            Replication replication,
-            Duration keepResolved,
-            MemoryPool memory,
-            Predicate<Labels> isSource,
-            PrometheusRegistry registry) {
-        this.loop = loop;
-        this.replication = replication;
-        this.keepResolved = keepResolved;
-        this.memory = memory;
-        this.registry = registry;
-        this.missed =
-                new BacklogTable(
-                        replication.open(new BacklogSchema(keepResolved), loop), memory, registry);
-        this.holds =
-                new Holds(replication.open(new HoldSchema(), loop), loop::now, isSource, memory);
-        this.exemptions =
-                new MuteExemptions(replication.open(new ExemptionSchema(), loop), loop::now);
-    }
+    /// Called on every member when an alert fires again during its hold, with the end that it would
+    /// have got.
+    void holdEnded(Fingerprint alert, Instant heldEnd);
+  }
 
-    /// The schemas of its maps, for reading stored data.
-    public static List<MapSchema<?, ?>> schemas() {
-        return List.of(
-                new BacklogSchema(Duration.ZERO),
-                new HoldSchema(),
-                new ExemptionSchema(),
-                new OccurrenceSchema(Duration.ZERO),
-                new RecheckSchema(Duration.ZERO));
-    }
+  /// The alerts of rules, after the backlog has taken its share.
+  ///
+  /// @param passed the alerts for the alert store
+  /// @param persisted completes once the others are durable
+  public record Admitted(List<Alert> passed, CompletableFuture<Void> persisted) {}
 
-    /// Begins to follow the alerts and their notifications.
-    public void connect(Dependencies dependencies, Host host) {
-        var unnotified =
-                new UnnotifiedIncidents(
-                        replication.open(new OccurrenceSchema(keepResolved), loop),
-                        loop::now,
-                        memory);
-        var rechecks =
-                new Rechecks(
-                        replication.open(new RecheckSchema(keepResolved), loop),
-                        loop,
-                        dependencies.peers(),
-                        memory);
-        Supplier<BacklogRouting> routing =
-                () ->
-                        new BacklogRouting(
-                                host.route(),
-                                host.receivers(),
-                                host.reach(),
-                                host.inhibitRules(),
-                                host.timeIntervals(),
-                                dependencies.notifications()::groupKey);
-        backlog =
-                new Backlog(
-                        new Backlog.Dependencies(
-                                loop,
-                                dependencies.peers(),
-                                missed,
-                                holds,
-                                exemptions,
-                                unnotified,
-                                rechecks,
-                                new MutedResolutions(dependencies.log()),
-                                dependencies.alerts(),
-                                host::replace,
-                                dependencies.silences(),
-                                dependencies.choices(),
-                                dependencies.dispatcher(),
-                                dependencies.notifications(),
-                                dependencies.recorder(),
-                                routing),
-                        host::sourceChanged,
-                        registry);
-        holds.onResumed(host::holdEnded);
-    }
+  /// Why a route would not have notified a missed incident.
+  ///
+  /// @param text names the alerts and silences of any team
+  public record Skipped(Reason reason, String text) {}
 
-    private Backlog backlog() {
-        return Objects.requireNonNull(backlog, "not connected");
-    }
+  /// @param isSource whether an alert can inhibit another
+  public LateAlerts(
+      EventLoop loop,
+      Replication replication,
+      Duration keepResolved,
+      MemoryPool memory,
+      Predicate<Labels> isSource,
+      PrometheusRegistry registry) {
+    this.loop = loop;
+    this.replication = replication;
+    this.keepResolved = keepResolved;
+    this.memory = memory;
+    this.registry = registry;
+    this.missed =
+        new BacklogTable(replication.open(new BacklogSchema(keepResolved), loop), memory, registry);
+    this.holds = new Holds(replication.open(new HoldSchema(), loop), loop::now, isSource, memory);
+    this.exemptions = new MuteExemptions(replication.open(new ExemptionSchema(), loop), loop::now);
+  }
 
-    /// Begins to notify.
-    public void open() {
-        backlog().open();
-    }
+  /// The schemas of its maps, for reading stored data.
+  public static List<MapSchema<?, ?>> schemas() {
+    return List.of(
+        new BacklogSchema(Duration.ZERO),
+        new HoldSchema(),
+        new ExemptionSchema(),
+        new OccurrenceSchema(Duration.ZERO),
+        new RecheckSchema(Duration.ZERO));
+  }
 
-    /// Takes a new entry of the notification log.
-    public void logged(LogKey key, LogEntry entry) {
-        backlog().logged(key, entry);
-    }
+  /// Begins to follow the alerts and their notifications.
+  public void connect(Dependencies dependencies, Host host) {
+    var unnotified =
+        new UnnotifiedIncidents(
+            replication.open(new OccurrenceSchema(keepResolved), loop), loop::now, memory);
+    var rechecks =
+        new Rechecks(
+            replication.open(new RecheckSchema(keepResolved), loop),
+            loop,
+            dependencies.peers(),
+            memory);
+    Supplier<BacklogRouting> routing =
+        () ->
+            new BacklogRouting(
+                host.route(),
+                host.receivers(),
+                host.reach(),
+                host.inhibitRules(),
+                host.timeIntervals(),
+                dependencies.notifications()::groupKey);
+    backlog =
+        new Backlog(
+            new Backlog.Dependencies(
+                loop,
+                dependencies.peers(),
+                missed,
+                holds,
+                exemptions,
+                unnotified,
+                rechecks,
+                new MutedResolutions(dependencies.log()),
+                dependencies.alerts(),
+                host::replace,
+                dependencies.silences(),
+                dependencies.choices(),
+                dependencies.dispatcher(),
+                dependencies.notifications(),
+                dependencies.recorder(),
+                routing),
+            host::sourceChanged,
+            registry);
+    holds.onResumed(host::holdEnded);
+  }
 
-    /// Takes the current alerts of rules.
-    ///
-    /// @param unlessHeld gets those that are not held
-    public Admitted raised(List<Alert> alerts, Consumer<Alert> unlessHeld) {
-        alerts.forEach(holds::observe);
-        alerts.stream().filter(each -> !isHeld(each)).forEach(unlessHeld);
-        return backlog().intercept(alerts);
-    }
+  private Backlog backlog() {
+    return Objects.requireNonNull(backlog, "not connected");
+  }
 
-    /// Queues incidents that had ended when they were found.
-    public Admitted missed(List<Alert> incidents) {
-        return backlog().addMissed(incidents);
-    }
+  /// Begins to notify.
+  public void open() {
+    backlog().open();
+  }
 
-    /// Holds an alert, given with the end that it would get.
-    public void hold(Alert ended) {
-        backlog().hold(ended);
-    }
+  /// Takes a new entry of the notification log.
+  public void logged(LogKey key, LogEntry entry) {
+    backlog().logged(key, entry);
+  }
 
-    /// Has an alert that fires or is held judged by its past.
-    public void foundLate(Alert open) {
-        backlog().foundLate(open);
-    }
+  /// Takes the current alerts of rules.
+  ///
+  /// @param unlessHeld gets those that are not held
+  public Admitted raised(List<Alert> alerts, Consumer<Alert> unlessHeld) {
+    alerts.forEach(holds::observe);
+    alerts.stream().filter(each -> !isHeld(each)).forEach(unlessHeld);
+    return backlog().intercept(alerts);
+  }
 
-    /// Takes the incidents that a rewind has found, oldest first for each alert.
-    public void rewound(List<Alert> incidents) {
-        backlog().rewound(incidents);
-    }
+  /// Queues incidents that had ended when they were found.
+  public Admitted missed(List<Alert> incidents) {
+    return backlog().addMissed(incidents);
+  }
 
-    public boolean isHeld(Alert stored) {
-        return holds.isHeld(stored);
-    }
+  /// Holds an alert, given with the end that it would get.
+  public void hold(Alert ended) {
+    backlog().hold(ended);
+  }
 
-    /// The end that a stored alert would get, if it is held.
-    public Optional<Instant> heldEnd(Alert stored) {
-        return holds.endOf(stored);
-    }
+  /// Has an alert that fires or is held judged by its past.
+  public void foundLate(Alert open) {
+    backlog().foundLate(open);
+  }
 
-    /// The version of a stored alert that inhibits others.
-    public Tracked asSource(Tracked stored) {
-        return missed.asSource(stored);
-    }
+  /// Takes the incidents that a rewind has found, oldest first for each alert.
+  public void rewound(List<Alert> incidents) {
+    backlog().rewound(incidents);
+  }
 
-    /// The firing alerts that wait behind missed incidents, and inhibit meanwhile.
-    public List<Alert> waiting() {
-        return missed.held();
-    }
+  public boolean isHeld(Alert stored) {
+    return holds.isHeld(stored);
+  }
 
-    /// Applies these stages to current alerts. Late ones are muted as they would have been.
-    public Muting muting(List<MuteStage> stages) {
-        return new Muting(
-                stages.stream().map(exemptions::bypassing).map(missed::judging).toList(),
-                (alert, route) ->
-                        isHeld(alert)
-                                && !missed.isMissed(alert)
-                                && !exemptions.covers(alert, route));
-    }
+  /// The end that a stored alert would get, if it is held.
+  public Optional<Instant> heldEnd(Alert stored) {
+    return holds.endOf(stored);
+  }
 
-    /// What the history says about an alert, if it is a missed incident.
-    public Optional<String> origin(Alert stored) {
-        return missed.missed(stored).map(BacklogEntry::origin);
-    }
+  /// The version of a stored alert that inhibits others.
+  public Tracked asSource(Tracked stored) {
+    return missed.asSource(stored);
+  }
 
-    /// Empty unless the alert is a missed incident that the route would not have notified.
-    public Optional<Skipped> skipped(Alert stored, Route route) {
-        return missed.missed(stored)
-                .map(incident -> incident.skips().get(route.id()))
-                .map(skip -> new Skipped(skip.reason(), skip.text()));
-    }
+  /// The firing alerts that wait behind missed incidents, and inhibit meanwhile.
+  public List<Alert> waiting() {
+    return missed.held();
+  }
+
+  /// Applies these stages to current alerts. Late ones are muted as they would have been.
+  public Muting muting(List<MuteStage> stages) {
+    return new Muting(
+        stages.stream().map(exemptions::bypassing).map(missed::judging).toList(),
+        (alert, route) ->
+            isHeld(alert) && !missed.isMissed(alert) && !exemptions.covers(alert, route));
+  }
+
+  /// What the history says about an alert, if it is a missed incident.
+  public Optional<String> origin(Alert stored) {
+    return missed.missed(stored).map(BacklogEntry::origin);
+  }
+
+  /// Empty unless the alert is a missed incident that the route would not have notified.
+  public Optional<Skipped> skipped(Alert stored, Route route) {
+    return missed
+        .missed(stored)
+        .map(incident -> incident.skips().get(route.id()))
+        .map(skip -> new Skipped(skip.reason(), skip.text()));
+  }
 }

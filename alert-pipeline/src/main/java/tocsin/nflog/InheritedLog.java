@@ -1,13 +1,12 @@
 package tocsin.nflog;
 
-import tocsin.alert.Alert;
-
 import java.util.List;
 import java.util.Optional;
+import tocsin.alert.Alert;
 
 /// The notifications of a system that Tocsin replaces, which must not be sent again.
 @FunctionalInterface
 public interface InheritedLog {
-    /// The last notification for a key, reduced to those of `alerts` that it contained.
-    Optional<LogEntry> last(LogKey key, List<Alert> alerts);
+  /// The last notification for a key, reduced to those of `alerts` that it contained.
+  Optional<LogEntry> last(LogKey key, List<Alert> alerts);
 }

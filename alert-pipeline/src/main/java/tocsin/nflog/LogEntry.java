@@ -1,7 +1,5 @@
 package tocsin.nflog;
 
-import tocsin.labels.Fingerprint;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tocsin.labels.Fingerprint;
 
 /// The last notification of a group to an integration.
 ///
@@ -21,99 +20,99 @@ import java.util.stream.Collectors;
 ///   resolution, and are sent again while they fire
 /// @param receiverData state that the integration keeps for its next notification
 public record LogEntry(
-        Instant at,
-        Set<Fingerprint> firing,
-        Set<Fingerprint> resolved,
-        Set<Fingerprint> needsResolution,
-        Map<String, String> receiverData,
-        Instant expiresAt) {
-    /// Copies the collections.
-    public LogEntry {
-        firing = Set.copyOf(firing);
-        resolved = Set.copyOf(resolved);
-        needsResolution = Set.copyOf(needsResolution);
-        receiverData = Map.copyOf(receiverData);
-    }
+    Instant at,
+    Set<Fingerprint> firing,
+    Set<Fingerprint> resolved,
+    Set<Fingerprint> needsResolution,
+    Map<String, String> receiverData,
+    Instant expiresAt) {
+  /// Copies the collections.
+  public LogEntry {
+    firing = Set.copyOf(firing);
+    resolved = Set.copyOf(resolved);
+    needsResolution = Set.copyOf(needsResolution);
+    receiverData = Map.copyOf(receiverData);
+  }
 
-    /// The alerts that the receiver has, or may have, seen firing and not resolved.
-    public Set<Fingerprint> open() {
-        if (needsResolution.isEmpty()) {
-            return firing;
-        }
-        var open = new HashSet<>(firing);
-        open.addAll(needsResolution);
-        return open;
+  /// The alerts that the receiver has, or may have, seen firing and not resolved.
+  public Set<Fingerprint> open() {
+    if (needsResolution.isEmpty()) {
+      return firing;
     }
+    var open = new HashSet<>(firing);
+    open.addAll(needsResolution);
+    return open;
+  }
 
-    /// The alerts that need a resolved notification.
-    public Set<Fingerprint> awaited() {
-        if (needsResolution.isEmpty()) {
-            return firing;
-        }
-        var awaited = new HashSet<>(notified());
-        awaited.addAll(carriedOver());
-        return awaited;
+  /// The alerts that need a resolved notification.
+  public Set<Fingerprint> awaited() {
+    if (needsResolution.isEmpty()) {
+      return firing;
     }
+    var awaited = new HashSet<>(notified());
+    awaited.addAll(carriedOver());
+    return awaited;
+  }
 
-    /// Whether [#awaited] has an alert.
-    public boolean awaits(Fingerprint alert) {
-        return firing.contains(alert) != needsResolution.contains(alert);
-    }
+  /// Whether [#awaited] has an alert.
+  public boolean awaits(Fingerprint alert) {
+    return firing.contains(alert) != needsResolution.contains(alert);
+  }
 
-    /// The firing alerts that count as notified.
-    public Set<Fingerprint> notified() {
-        return without(firing, needsResolution);
-    }
+  /// The firing alerts that count as notified.
+  public Set<Fingerprint> notified() {
+    return without(firing, needsResolution);
+  }
 
-    /// The notified alerts that resolved without a notification.
-    Set<Fingerprint> resolvedWhileMuted() {
-        return without(firing, notified());
-    }
+  /// The notified alerts that resolved without a notification.
+  Set<Fingerprint> resolvedWhileMuted() {
+    return without(firing, notified());
+  }
 
-    /// The alerts that need a resolution but were not in this notification.
-    Set<Fingerprint> carriedOver() {
-        return without(needsResolution, firing);
-    }
+  /// The alerts that need a resolution but were not in this notification.
+  Set<Fingerprint> carriedOver() {
+    return without(needsResolution, firing);
+  }
 
-    private static Set<Fingerprint> without(Set<Fingerprint> ids, Set<Fingerprint> others) {
-        if (ids.isEmpty() || others.isEmpty()) {
-            return ids;
-        }
-        return ids.stream().filter(id -> !others.contains(id)).collect(Collectors.toSet());
+  private static Set<Fingerprint> without(Set<Fingerprint> ids, Set<Fingerprint> others) {
+    if (ids.isEmpty() || others.isEmpty()) {
+      return ids;
     }
+    return ids.stream().filter(id -> !others.contains(id)).collect(Collectors.toSet());
+  }
 
-    /// Whether this is the same notification as `before`, with no further alert to resolve.
-    boolean addsNothingTo(LogEntry before) {
-        return at.equals(before.at)
-                && resolved.equals(before.resolved)
-                && before.awaited().containsAll(awaited());
-    }
+  /// Whether this is the same notification as `before`, with no further alert to resolve.
+  boolean addsNothingTo(LogEntry before) {
+    return at.equals(before.at)
+        && resolved.equals(before.resolved)
+        && before.awaited().containsAll(awaited());
+  }
 
-    /// A copy with other firing and outstanding alerts.
-    LogEntry with(Set<Fingerprint> nextFiring, Set<Fingerprint> nextOutstanding) {
-        return new LogEntry(at, nextFiring, resolved, nextOutstanding, receiverData, expiresAt);
-    }
+  /// A copy with other firing and outstanding alerts.
+  LogEntry with(Set<Fingerprint> nextFiring, Set<Fingerprint> nextOutstanding) {
+    return new LogEntry(at, nextFiring, resolved, nextOutstanding, receiverData, expiresAt);
+  }
 
-    /// Applies an inherited notification that is not older than this entry. A later one replaces
-    /// it, and the same one only adds alerts. No outstanding resolution is lost.
-    LogEntry inheriting(LogEntry sent) {
-        if (sent.at.isAfter(at)) {
-            return sent.with(sent.firing, without(without(awaited(), sent.firing), sent.resolved));
-        }
-        var allFiring = new HashSet<>(firing);
-        allFiring.addAll(without(sent.firing, needsResolution));
-        var allResolved = new HashSet<>(resolved);
-        allResolved.addAll(without(sent.resolved, needsResolution));
-        return new LogEntry(at, allFiring, allResolved, needsResolution, receiverData, expiresAt);
+  /// Applies an inherited notification that is not older than this entry. A later one replaces it,
+  /// and the same one only adds alerts. No outstanding resolution is lost.
+  LogEntry inheriting(LogEntry sent) {
+    if (sent.at.isAfter(at)) {
+      return sent.with(sent.firing, without(without(awaited(), sent.firing), sent.resolved));
     }
+    var allFiring = new HashSet<>(firing);
+    allFiring.addAll(without(sent.firing, needsResolution));
+    var allResolved = new HashSet<>(resolved);
+    allResolved.addAll(without(sent.resolved, needsResolution));
+    return new LogEntry(at, allFiring, allResolved, needsResolution, receiverData, expiresAt);
+  }
 
-    LogEntry until(Instant end) {
-        return new LogEntry(at, firing, resolved, needsResolution, receiverData, end);
-    }
+  LogEntry until(Instant end) {
+    return new LogEntry(at, firing, resolved, needsResolution, receiverData, end);
+  }
 
-    static List<Fingerprint> sorted(Set<Fingerprint> ids) {
-        var sorted = new ArrayList<>(ids);
-        Collections.sort(sorted);
-        return sorted;
-    }
+  static List<Fingerprint> sorted(Set<Fingerprint> ids) {
+    var sorted = new ArrayList<>(ids);
+    Collections.sort(sorted);
+    return sorted;
+  }
 }

@@ -4,13 +4,13 @@ package tocsin.nflog;
 ///
 /// @param index the integration's position among those of its type
 public record LogKey(String group, String receiver, String integration, int index) {
-    /// The integration: `pager/webhook[0]`.
-    public String place() {
-        return receiver + "/" + integration + "[" + index + "]";
-    }
+  /// The integration: `pager/webhook[0]`.
+  public String place() {
+    return receiver + "/" + integration + "[" + index + "]";
+  }
 
-    @Override
-    public String toString() {
-        return group + ":" + receiver + "/" + integration + "/" + index;
-    }
+  @Override
+  public String toString() {
+    return group + ":" + receiver + "/" + integration + "/" + index;
+  }
 }

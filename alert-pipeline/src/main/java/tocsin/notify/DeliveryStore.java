@@ -1,7 +1,15 @@
 package tocsin.notify;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.alert.Alert;
 import tocsin.incident.Escalations;
 import tocsin.incident.continuity.Continuity;
@@ -23,197 +31,185 @@ import tocsin.outbox.OutboxEntry;
 import tocsin.replica.Stamp;
 import tocsin.replica.WriteResult;
 
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
-import java.util.function.Predicate;
-
 /// Reads and writes the replicated record of deliveries: the notification log, the outbox and the
 /// start times of escalations. Confined to the pipeline's loop.
 ///
 /// @param alerts the newest known version of an alert
 /// @param alertRetention how long the alert store keeps a resolved alert
 record DeliveryStore(
-        EventLoop loop,
-        NotificationLog log,
-        Outbox outbox,
-        DeferredMail deferred,
-        SendLeases leases,
-        Escalations escalations,
-        Function<Fingerprint, @Nullable Alert> alerts,
-        Duration alertRetention) {
-    /// The notification log entry with the alerts in doubt.
-    Basis snapshot(LogKey key) {
-        return log.basis(key, leases.inDoubt(key));
-    }
+    EventLoop loop,
+    NotificationLog log,
+    Outbox outbox,
+    DeferredMail deferred,
+    SendLeases leases,
+    Escalations escalations,
+    Function<Fingerprint, @Nullable Alert> alerts,
+    Duration alertRetention) {
+  /// The notification log entry with the alerts in doubt.
+  Basis snapshot(LogKey key) {
+    return log.basis(key, leases.inDoubt(key));
+  }
 
-    /// The snapshot that a notification of `selection` replaces. Alerts that keep an incident open,
-    /// or that have not reached this member, will still need a resolution.
-    Basis snapshot(LogKey key, Selection selection) {
-        var kept = new HashSet<>(leases.inDoubt(key));
-        kept.addAll(selection.omitted().keepOpen());
-        return log.basis(key, kept).of(this::isKnown, loop.now().minus(alertRetention));
-    }
+  /// The snapshot that a notification of `selection` replaces. Alerts that keep an incident open,
+  /// or that have not reached this member, will still need a resolution.
+  Basis snapshot(LogKey key, Selection selection) {
+    var kept = new HashSet<>(leases.inDoubt(key));
+    kept.addAll(selection.omitted().keepOpen());
+    return log.basis(key, kept).of(this::isKnown, loop.now().minus(alertRetention));
+  }
 
-    /// Whether a [#snapshot] has an alert as open, in constant time.
-    boolean isOpen(LogKey key, Fingerprint alert) {
-        return log.last(key).filter(last -> last.awaits(alert)).isPresent()
-                || leases.inDoubt(key).contains(alert);
-    }
+  /// Whether a [#snapshot] has an alert as open, in constant time.
+  boolean isOpen(LogKey key, Fingerprint alert) {
+    return log.last(key).filter(last -> last.awaits(alert)).isPresent()
+        || leases.inDoubt(key).contains(alert);
+  }
 
-    /// Whether a notification or a resolution is outstanding.
-    boolean isOutstanding(LogKey key) {
-        return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();
-    }
+  /// Whether a notification or a resolution is outstanding.
+  boolean isOutstanding(LogKey key) {
+    return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();
+  }
 
-    /// The outbox entry, unless some recipients have its notification already.
-    Optional<OutboxEntry> undelivered(LogKey key) {
-        return deferred.isWaiting(key) ? Optional.empty() : outbox.open(key);
-    }
+  /// The outbox entry, unless some recipients have its notification already.
+  Optional<OutboxEntry> undelivered(LogKey key) {
+    return deferred.isWaiting(key) ? Optional.empty() : outbox.open(key);
+  }
 
-    /// Ends the retries of a mail. Its muted alerts go to all recipients again once they are
-    /// unmuted.
-    void giveUp(LogKey key, DeferredPlan plan, String cause, Duration repeatInterval) {
-        deferred.giveUp(key, plan.waiting(), cause);
-        recordUnsent(key, plan.muted(), repeatInterval);
-        // This overwrites a drop, which must not keep later mail from the other recipients.
-        outbox.waits(key, loop.now(), contents(key, Selection.EMPTY));
-        outbox.settle(key);
-    }
+  /// Ends the retries of a mail. Its muted alerts go to all recipients again once they are unmuted.
+  void giveUp(LogKey key, DeferredPlan plan, String cause, Duration repeatInterval) {
+    deferred.giveUp(key, plan.waiting(), cause);
+    recordUnsent(key, plan.muted(), repeatInterval);
+    // This overwrites a drop, which must not keep later mail from the other recipients.
+    outbox.waits(key, loop.now(), contents(key, Selection.EMPTY));
+    outbox.settle(key);
+  }
 
-    CompletionStage<WriteResult> recordDelivery(
-            LogKey key,
-            Basis replaced,
-            Selection sent,
-            Map<String, String> receiverData,
-            Duration repeatInterval) {
-        var firing = new HashSet<>(sent.firing());
-        firing.addAll(sent.omitted().stillNotified());
-        return log.recordDelivery(
-                key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
-    }
+  CompletionStage<WriteResult> recordDelivery(
+      LogKey key,
+      Basis replaced,
+      Selection sent,
+      Map<String, String> receiverData,
+      Duration repeatInterval) {
+    var firing = new HashSet<>(sent.firing());
+    firing.addAll(sent.omitted().stillNotified());
+    return log.recordDelivery(key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
+  }
 
-    /// Has notified alerts sent again whenever they fire unmuted. They still need a resolution.
-    void recordUnsent(LogKey key, Set<Fingerprint> unsent, Duration repeatInterval) {
-        var notified = new HashSet<>(log.last(key).map(LogEntry::notified).orElse(Set.of()));
-        notified.retainAll(unsent);
-        if (!notified.isEmpty()) {
-            // Firing alerts in doubt stay with the lease, where they still count as unsent.
-            log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
-        }
+  /// Has notified alerts sent again whenever they fire unmuted. They still need a resolution.
+  void recordUnsent(LogKey key, Set<Fingerprint> unsent, Duration repeatInterval) {
+    var notified = new HashSet<>(log.last(key).map(LogEntry::notified).orElse(Set.of()));
+    notified.retainAll(unsent);
+    if (!notified.isEmpty()) {
+      // Firing alerts in doubt stay with the lease, where they still count as unsent.
+      log.doubt(key, log.basis(key, Set.of()), notified, repeatInterval);
     }
+  }
 
-    /// Marks notified alerts as unsent if they have started firing again, and a member died during
-    /// an attempt since their notification. That attempt may have delivered their resolution.
-    ///
-    /// @return whether there were any
-    boolean recordReturned(LogKey key, Duration repeatInterval) {
-        Optional<LogEntry> last = leases.isAbandoned(key) ? log.last(key) : Optional.empty();
-        if (last.isEmpty()) {
-            return false;
-        }
-        var returned = new HashSet<Fingerprint>();
-        for (Fingerprint id : last.get().notified()) {
-            Alert alert = alerts.apply(id);
-            if (alert != null && Continuity.isNew(alert, last.get().at(), Evidence.END_FLUSHED)) {
-                returned.add(id);
-            }
-        }
-        if (!returned.isEmpty()) {
-            log.doubt(key, snapshot(key), returned, repeatInterval);
-        }
-        return !returned.isEmpty();
+  /// Marks notified alerts as unsent if they have started firing again, and a member died during an
+  /// attempt since their notification. That attempt may have delivered their resolution.
+  ///
+  /// @return whether there were any
+  boolean recordReturned(LogKey key, Duration repeatInterval) {
+    Optional<LogEntry> last = leases.isAbandoned(key) ? log.last(key) : Optional.empty();
+    if (last.isEmpty()) {
+      return false;
     }
+    var returned = new HashSet<Fingerprint>();
+    for (Fingerprint id : last.get().notified()) {
+      Alert alert = alerts.apply(id);
+      if (alert != null && Continuity.isNew(alert, last.get().at(), Evidence.END_FLUSHED)) {
+        returned.add(id);
+      }
+    }
+    if (!returned.isEmpty()) {
+      log.doubt(key, snapshot(key), returned, repeatInterval);
+    }
+    return !returned.isEmpty();
+  }
 
-    /// Records notified alerts that resolved without a notification, so that their next occurrence
-    /// counts as new. Members write in rank order, unless the entry has changed by then.
-    ///
-    /// @param unsentEnds those whose resolution the integration does not want
-    void recordSkip(
-            LogKey key, Plan.Skip plan, Set<Fingerprint> unsentEnds, Duration repeatInterval) {
-        if (leases.isLastHolder(key)) {
-            // No attempt will renew the lease, which can expire or lose a merge.
-            log.keepInDoubt(key, snapshot(key), repeatInterval);
-        }
-        Selection selection = plan.selection();
-        var ended = new HashSet<>(selection.omitted().mutedResolved());
-        ended.addAll(unsentEnds);
-        if (plan.reason() instanceof SkipReason.IncidentStillFiring) {
-            ended.addAll(selection.resolved());
-            ended.retainAll(snapshot(key).open());
-        }
-        if (ended.isEmpty()) {
-            return;
-        }
-        Optional<Stamp> before = log.stamp(key);
-        loop.after(
-                leases.timing().peerTimeout().multipliedBy(leases.rank(key)),
-                () -> {
-                    ended.removeIf(id -> isLoggedOccurrenceFiring(key, id));
-                    if (log.stamp(key).equals(before) && !ended.isEmpty()) {
-                        log.recordResolved(key, snapshot(key, selection), ended, repeatInterval);
-                        escalations.recordResolved(key.group(), key.receiver(), ended);
-                    }
-                });
+  /// Records notified alerts that resolved without a notification, so that their next occurrence
+  /// counts as new. Members write in rank order, unless the entry has changed by then.
+  ///
+  /// @param unsentEnds those whose resolution the integration does not want
+  void recordSkip(
+      LogKey key, Plan.Skip plan, Set<Fingerprint> unsentEnds, Duration repeatInterval) {
+    if (leases.isLastHolder(key)) {
+      // No attempt will renew the lease, which can expire or lose a merge.
+      log.keepInDoubt(key, snapshot(key), repeatInterval);
     }
+    Selection selection = plan.selection();
+    var ended = new HashSet<>(selection.omitted().mutedResolved());
+    ended.addAll(unsentEnds);
+    if (plan.reason() instanceof SkipReason.IncidentStillFiring) {
+      ended.addAll(selection.resolved());
+      ended.retainAll(snapshot(key).open());
+    }
+    if (ended.isEmpty()) {
+      return;
+    }
+    Optional<Stamp> before = log.stamp(key);
+    loop.after(
+        leases.timing().peerTimeout().multipliedBy(leases.rank(key)),
+        () -> {
+          ended.removeIf(id -> isLoggedOccurrenceFiring(key, id));
+          if (log.stamp(key).equals(before) && !ended.isEmpty()) {
+            log.recordResolved(key, snapshot(key, selection), ended, repeatInterval);
+            escalations.recordResolved(key.group(), key.receiver(), ended);
+          }
+        });
+  }
 
-    /// The log entry of an alert's next occurrence can reach this member before the alert does.
-    private boolean isLoggedOccurrenceFiring(LogKey key, Fingerprint id) {
-        Alert alert = alerts.apply(id);
-        return alert != null
-                && !alert.isResolved(loop.now())
-                && log.last(key)
-                        .filter(last -> !Continuity.isNew(alert, last.at(), Evidence.END_FLUSHED))
-                        .isPresent();
-    }
+  /// The log entry of an alert's next occurrence can reach this member before the alert does.
+  private boolean isLoggedOccurrenceFiring(LogKey key, Fingerprint id) {
+    Alert alert = alerts.apply(id);
+    return alert != null
+        && !alert.isResolved(loop.now())
+        && log.last(key)
+            .filter(last -> !Continuity.isNew(alert, last.at(), Evidence.END_FLUSHED))
+            .isPresent();
+  }
 
-    void persistPending(LogKey key, Selection selection, RetryState retry) {
-        outbox.waits(key, retry.since(), contents(key, selection));
-    }
+  void persistPending(LogKey key, Selection selection, RetryState retry) {
+    outbox.waits(key, retry.since(), contents(key, selection));
+  }
 
-    void persistFailure(LogKey key, Effect.PersistFailure failed, RetryState retry) {
-        SendFailure failure = failed.failure();
-        outbox.failed(
-                key,
-                new Outbox.Failure(
-                        failed.dead() ? OutboxEntry.State.DEAD : OutboxEntry.State.PENDING,
-                        retry.since(),
-                        retry.attempts(),
-                        failure.reason(),
-                        failure.text(retry.attempts())),
-                contents(key, failed.selection()));
-    }
+  void persistFailure(LogKey key, Effect.PersistFailure failed, RetryState retry) {
+    SendFailure failure = failed.failure();
+    outbox.failed(
+        key,
+        new Outbox.Failure(
+            failed.dead() ? OutboxEntry.State.DEAD : OutboxEntry.State.PENDING,
+            retry.since(),
+            retry.attempts(),
+            failure.reason(),
+            failure.text(retry.attempts())),
+        contents(key, failed.selection()));
+  }
 
-    /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.
-    private Outbox.Contents contents(LogKey key, Selection selection) {
-        Set<Fingerprint> open = snapshot(key).open();
-        var copies = new ArrayList<>(selection.late());
-        selection.alerts().stream()
-                .filter(alert ->
-                        alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
-                .forEach(copies::add);
-        return new Outbox.Contents(selection.firing(), selection.resolved(), copies);
-    }
+  /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.
+  private Outbox.Contents contents(LogKey key, Selection selection) {
+    Set<Fingerprint> open = snapshot(key).open();
+    var copies = new ArrayList<>(selection.late());
+    selection.alerts().stream()
+        .filter(alert -> alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
+        .forEach(copies::add);
+    return new Outbox.Contents(selection.firing(), selection.resolved(), copies);
+  }
 
-    /// Closes the outbox entry, unless it names alerts that are still on their way to this member,
-    /// or is a mail that a peer retries.
-    void clearEntry(LogKey key, Predicate<Fingerprint> isKnown) {
-        if (deferred.isWaiting(key) && deferred.own(key).isEmpty()) {
-            return;
-        }
-        outbox.open(key)
-                .filter(entry ->
-                        entry.firing().stream().allMatch(isKnown)
-                                || entry.lastAt().plus(alertRetention).isBefore(loop.now()))
-                .ifPresent(_ -> outbox.settle(key));
+  /// Closes the outbox entry, unless it names alerts that are still on their way to this member, or
+  /// is a mail that a peer retries.
+  void clearEntry(LogKey key, Predicate<Fingerprint> isKnown) {
+    if (deferred.isWaiting(key) && deferred.own(key).isEmpty()) {
+      return;
     }
+    outbox
+        .open(key)
+        .filter(entry ->
+            entry.firing().stream().allMatch(isKnown)
+                || entry.lastAt().plus(alertRetention).isBefore(loop.now()))
+        .ifPresent(_ -> outbox.settle(key));
+  }
 
-    private boolean isKnown(Fingerprint alert) {
-        return alerts.apply(alert) != null;
-    }
+  private boolean isKnown(Fingerprint alert) {
+    return alerts.apply(alert) != null;
+  }
 }

@@ -1,10 +1,9 @@
 package tocsin.notify;
 
+import java.util.Optional;
 import tocsin.nflog.LogKey;
 import tocsin.notify.plan.MuteAction;
 import tocsin.receipt.FollowUp;
-
-import java.util.Optional;
 
 /// One integration of a receiver.
 ///
@@ -14,80 +13,78 @@ import java.util.Optional;
 ///   muted
 /// @param settings a hash of its configuration. Pauses apply only while it is unchanged
 public record Integration(
-        String name,
-        int index,
-        boolean sendResolved,
-        boolean closesIncidents,
-        MuteAction muteAction,
-        int settings,
-        Notifier notifier) {
-    /// An integration with the default mute action.
-    public Integration(
-            String name,
-            int index,
-            boolean sendResolved,
-            boolean closesIncidents,
-            int settings,
-            Notifier notifier) {
-        this(
-                name,
-                index,
-                sendResolved,
-                closesIncidents,
-                MuteAction.SEND_RESOLVED_WHEN_MUTED,
-                settings,
-                notifier);
+    String name,
+    int index,
+    boolean sendResolved,
+    boolean closesIncidents,
+    MuteAction muteAction,
+    int settings,
+    Notifier notifier) {
+  /// An integration with the default mute action.
+  public Integration(
+      String name,
+      int index,
+      boolean sendResolved,
+      boolean closesIncidents,
+      int settings,
+      Notifier notifier) {
+    this(
+        name,
+        index,
+        sendResolved,
+        closesIncidents,
+        MuteAction.SEND_RESOLVED_WHEN_MUTED,
+        settings,
+        notifier);
+  }
+
+  /// An integration that does not open incidents.
+  public Integration(String name, int index, boolean sendResolved, Notifier notifier) {
+    this(name, index, sendResolved, false, 0, notifier);
+  }
+
+  /// Its notification log key for a group and receiver.
+  public LogKey key(String group, String receiver) {
+    return new LogKey(group, receiver, name, index);
+  }
+
+  /// Whether it gets the resolution of a notified alert that has been muted since.
+  public boolean resolvesWhenMuted() {
+    return effectiveMuteAction() != MuteAction.IGNORE;
+  }
+
+  /// The [#muteAction] needs `send_resolved`, and leaves no incident open.
+  public MuteAction effectiveMuteAction() {
+    MuteAction action = sendResolved ? muteAction : MuteAction.IGNORE;
+    return closesIncidents && action == MuteAction.IGNORE
+        ? MuteAction.SEND_RESOLVED_WHEN_MUTED
+        : action;
+  }
+
+  /// A copy with another notifier.
+  public Integration with(Notifier other) {
+    return new Integration(name, index, sendResolved, closesIncidents, muteAction, settings, other);
+  }
+
+  /// A copy that gets the same notifications, and passes them to a substitute that has one target.
+  public Integration sendingTo(Notifier substitute) {
+    return with(new Substitute(substitute));
+  }
+
+  private record Substitute(Notifier to) implements Notifier {
+    @Override
+    public SendResult send(SendRequest request) throws InterruptedException {
+      return to.send(request);
     }
 
-    /// An integration that does not open incidents.
-    public Integration(String name, int index, boolean sendResolved, Notifier notifier) {
-        this(name, index, sendResolved, false, 0, notifier);
+    @Override
+    public boolean recordsOnly() {
+      return to.recordsOnly();
     }
+  }
 
-    /// Its notification log key for a group and receiver.
-    public LogKey key(String group, String receiver) {
-        return new LogKey(group, receiver, name, index);
-    }
-
-    /// Whether it gets the resolution of a notified alert that has been muted since.
-    public boolean resolvesWhenMuted() {
-        return effectiveMuteAction() != MuteAction.IGNORE;
-    }
-
-    /// The [#muteAction] needs `send_resolved`, and leaves no incident open.
-    public MuteAction effectiveMuteAction() {
-        MuteAction action = sendResolved ? muteAction : MuteAction.IGNORE;
-        return closesIncidents && action == MuteAction.IGNORE
-                ? MuteAction.SEND_RESOLVED_WHEN_MUTED
-                : action;
-    }
-
-    /// A copy with another notifier.
-    public Integration with(Notifier other) {
-        return new Integration(
-                name, index, sendResolved, closesIncidents, muteAction, settings, other);
-    }
-
-    /// A copy that gets the same notifications, and passes them to a substitute that has one
-    /// target.
-    public Integration sendingTo(Notifier substitute) {
-        return with(new Substitute(substitute));
-    }
-
-    private record Substitute(Notifier to) implements Notifier {
-        @Override
-        public SendResult send(SendRequest request) throws InterruptedException {
-            return to.send(request);
-        }
-
-        @Override
-        public boolean recordsOnly() {
-            return to.recordsOnly();
-        }
-    }
-
-    /// Empty unless the provider reports the outcome of a request later.
-    public Optional<FollowUp> followUp() {
-        return notifier.followUp();
-    }
+  /// Empty unless the provider reports the outcome of a request later.
+  public Optional<FollowUp> followUp() {
+    return notifier.followUp();
+  }
 }

@@ -1,11 +1,10 @@
 package tocsin.notify;
 
-import tocsin.alert.Alert;
-import tocsin.labels.Labels;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
 
 /// The unmuted alerts of a group at one instant, for one integration.
 ///
@@ -16,38 +15,38 @@ import java.util.Map;
 /// @param idempotencyKey equal on all members and retries, and different for each occurrence and
 ///   repeat
 public record Notification(
-        String groupKey,
-        String receiver,
-        Labels groupLabels,
-        Labels routeLabels,
-        List<Alert> alerts,
-        String reason,
-        Instant now,
-        Map<String, String> receiverData,
-        String idempotencyKey) {
+    String groupKey,
+    String receiver,
+    Labels groupLabels,
+    Labels routeLabels,
+    List<Alert> alerts,
+    String reason,
+    Instant now,
+    Map<String, String> receiverData,
+    String idempotencyKey) {
 
-    /// Copies the collections.
-    public Notification {
-        alerts = List.copyOf(alerts);
-        receiverData = Map.copyOf(receiverData);
-    }
+  /// Copies the collections.
+  public Notification {
+    alerts = List.copyOf(alerts);
+    receiverData = Map.copyOf(receiverData);
+  }
 
-    /// A copy with other alerts.
-    public Notification with(List<Alert> others) {
-        return new Notification(
-                groupKey,
-                receiver,
-                groupLabels,
-                routeLabels,
-                others,
-                reason,
-                now,
-                receiverData,
-                idempotencyKey);
-    }
+  /// A copy with other alerts.
+  public Notification with(List<Alert> others) {
+    return new Notification(
+        groupKey,
+        receiver,
+        groupLabels,
+        routeLabels,
+        others,
+        reason,
+        now,
+        receiverData,
+        idempotencyKey);
+  }
 
-    /// Whether any alert fires.
-    public boolean isFiring() {
-        return alerts.stream().anyMatch(alert -> !alert.isResolved(now));
-    }
+  /// Whether any alert fires.
+  public boolean isFiring() {
+    return alerts.stream().anyMatch(alert -> !alert.isResolved(now));
+  }
 }

@@ -1,11 +1,10 @@
 package tocsin.notify;
 
-import tocsin.labels.Fingerprint;
-import tocsin.receipt.Urgency;
-
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import tocsin.labels.Fingerprint;
+import tocsin.receipt.Urgency;
 
 /// What the pipeline knows about a notification beyond its alerts.
 ///
@@ -14,23 +13,23 @@ import java.util.Map;
 /// @param firingElsewhere how many notified alerts of the group still fire, but are muted or have
 ///   another route
 public record SendContext(Map<Fingerprint, Urgency> urgency, boolean isStep, int firingElsewhere) {
-    /// For a recipient to whom every alert is new.
-    public static final SendContext FIRST = new SendContext(Map.of(), false, 0);
+  /// For a recipient to whom every alert is new.
+  public static final SendContext FIRST = new SendContext(Map.of(), false, 0);
 
-    /// That of one request for several notifications.
-    public static SendContext of(List<SendContext> parts) {
-        var urgency = new HashMap<Fingerprint, Urgency>();
-        for (SendContext part : parts) {
-            part.urgency.forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
-        }
-        return new SendContext(
-                urgency,
-                parts.stream().anyMatch(SendContext::isStep),
-                parts.stream().mapToInt(SendContext::firingElsewhere).sum());
+  /// That of one request for several notifications.
+  public static SendContext of(List<SendContext> parts) {
+    var urgency = new HashMap<Fingerprint, Urgency>();
+    for (SendContext part : parts) {
+      part.urgency.forEach((alert, each) -> urgency.merge(alert, each, Urgency::or));
     }
+    return new SendContext(
+        urgency,
+        parts.stream().anyMatch(SendContext::isStep),
+        parts.stream().mapToInt(SendContext::firingElsewhere).sum());
+  }
 
-    /// Whether it has a new alert or a step, and so must not wait for an edit.
-    public boolean hasNews() {
-        return isStep || urgency.containsValue(Urgency.NEW);
-    }
+  /// Whether it has a new alert or a step, and so must not wait for an edit.
+  public boolean hasNews() {
+    return isStep || urgency.containsValue(Urgency.NEW);
+  }
 }

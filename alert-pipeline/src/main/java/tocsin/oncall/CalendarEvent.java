@@ -8,8 +8,8 @@ import java.util.List;
 ///
 /// @param attendees their addresses and names
 public record CalendarEvent(
-        Instant startsAt, Instant endsAt, String title, List<String> attendees) {
-    public CalendarEvent {
-        attendees = List.copyOf(attendees);
-    }
+    Instant startsAt, Instant endsAt, String title, List<String> attendees) {
+  public CalendarEvent {
+    attendees = List.copyOf(attendees);
+  }
 }

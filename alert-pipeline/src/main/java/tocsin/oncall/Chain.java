@@ -12,23 +12,21 @@ import java.util.Set;
 /// @param schedules those that chose the people
 /// @param changesAt the next handoff or timeout, after which the pages may be others
 public record Chain(
-        List<Page> pages, boolean hasFailed, Set<String> schedules, Optional<Instant> changesAt) {
-    /// Whether a step or fallback has been delivered.
-    public boolean hasReached(Deliveries deliveries, Instant now) {
-        List<Page> steps =
-                pages.stream().filter(page -> !(page.cause() instanceof Page.Routed)).toList();
-        return (steps.isEmpty() ? pages : steps)
-                .stream()
-                        .anyMatch(page ->
-                                !page.first().isAfter(now)
-                                        && deliveries.wasSent(page.receiver(), page.servedFrom())
-                                        && deliveries
-                                                .failedFrom(page.receiver(), page.first())
-                                                .isEmpty());
-    }
+    List<Page> pages, boolean hasFailed, Set<String> schedules, Optional<Instant> changesAt) {
+  /// Whether a step or fallback has been delivered.
+  public boolean hasReached(Deliveries deliveries, Instant now) {
+    List<Page> steps =
+        pages.stream().filter(page -> !(page.cause() instanceof Page.Routed)).toList();
+    return (steps.isEmpty() ? pages : steps)
+        .stream()
+            .anyMatch(page ->
+                !page.first().isAfter(now)
+                    && deliveries.wasSent(page.receiver(), page.servedFrom())
+                    && deliveries.failedFrom(page.receiver(), page.first()).isEmpty());
+  }
 
-    /// The pages that have become due by a time.
-    public List<Page> due(Instant now) {
-        return pages.stream().filter(page -> !page.first().isAfter(now)).toList();
-    }
+  /// The pages that have become due by a time.
+  public List<Page> due(Instant now) {
+    return pages.stream().filter(page -> !page.first().isAfter(now)).toList();
+  }
 }

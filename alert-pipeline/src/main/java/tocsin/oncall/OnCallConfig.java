@@ -1,14 +1,13 @@
 package tocsin.oncall;
 
-import tocsin.labels.Scope;
-import tocsin.outbox.DeliveryPolicies;
-import tocsin.outbox.DeliveryPolicy;
-
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import tocsin.labels.Scope;
+import tocsin.outbox.DeliveryPolicies;
+import tocsin.outbox.DeliveryPolicy;
 
 /// The escalation steps and the section `on_call`, of the server and of teams.
 ///
@@ -22,99 +21,96 @@ import java.util.Optional;
 /// @param heartbeats by name
 /// @param owners the teams of receivers
 public record OnCallConfig(
-        Optional<List<Step>> defaultSteps,
-        Map<String, List<Step>> steps,
-        Map<String, TeamPolicy> teamPolicies,
-        Map<String, Schedule> schedules,
-        Map<String, Heartbeat> heartbeats,
-        Map<String, Scope> owners) {
-    /// Adds nothing to the delivery policies.
-    public static final OnCallConfig NONE =
-            new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of(), Map.of());
+    Optional<List<Step>> defaultSteps,
+    Map<String, List<Step>> steps,
+    Map<String, TeamPolicy> teamPolicies,
+    Map<String, Schedule> schedules,
+    Map<String, Heartbeat> heartbeats,
+    Map<String, Scope> owners) {
+  /// Adds nothing to the delivery policies.
+  public static final OnCallConfig NONE =
+      new OnCallConfig(Optional.empty(), Map.of(), Map.of(), Map.of(), Map.of());
 
-    public OnCallConfig {
-        steps = Map.copyOf(steps);
-        teamPolicies = Map.copyOf(teamPolicies);
-        schedules = Map.copyOf(schedules);
-        heartbeats = Map.copyOf(heartbeats);
-        owners = Map.copyOf(owners);
+  public OnCallConfig {
+    steps = Map.copyOf(steps);
+    teamPolicies = Map.copyOf(teamPolicies);
+    schedules = Map.copyOf(schedules);
+    heartbeats = Map.copyOf(heartbeats);
+    owners = Map.copyOf(owners);
+  }
+
+  /// The sections of one file.
+  public OnCallConfig(
+      Optional<List<Step>> defaultSteps,
+      Map<String, List<Step>> steps,
+      Map<String, TeamPolicy> teamPolicies,
+      Map<String, Schedule> schedules,
+      Map<String, Heartbeat> heartbeats) {
+    this(defaultSteps, steps, teamPolicies, schedules, heartbeats, Map.of());
+  }
+
+  /// The steps of a receiver.
+  public List<Step> stepsOf(String receiver, DeliveryPolicies terms) {
+    List<Step> own = steps.get(receiver);
+    if (own != null) {
+      return own;
     }
+    // A default step to a receiver is not meant for that receiver's own alerts.
+    var self = new Step.ToReceiver(receiver);
+    List<Step> inherited =
+        defaultSteps.orElseGet(() ->
+            terms.of(receiver).escalations().stream()
+                .map(step ->
+                    new Step(new Step.ToReceiver(step.receiver()), step.after(), Optional.empty()))
+                .toList());
+    return inherited.isEmpty()
+        ? inherited
+        : inherited.stream().filter(step -> !step.target().equals(self)).toList();
+  }
 
-    /// The sections of one file.
-    public OnCallConfig(
-            Optional<List<Step>> defaultSteps,
-            Map<String, List<Step>> steps,
-            Map<String, TeamPolicy> teamPolicies,
-            Map<String, Schedule> schedules,
-            Map<String, Heartbeat> heartbeats) {
-        this(defaultSteps, steps, teamPolicies, schedules, heartbeats, Map.of());
-    }
-
-    /// The steps of a receiver.
-    public List<Step> stepsOf(String receiver, DeliveryPolicies terms) {
-        List<Step> own = steps.get(receiver);
-        if (own != null) {
-            return own;
+  /// By receiver, the person whom it reaches. One that several people share is left out.
+  public Map<String, String> peopleByReceiver() {
+    var people = new HashMap<String, String>();
+    var shared = new HashSet<String>();
+    for (Schedule schedule : schedules.values()) {
+      for (Person person : schedule.people().values()) {
+        for (Person.Contact contact : person.contacts()) {
+          if (!people
+              .computeIfAbsent(contact.receiver(), _ -> person.name())
+              .equals(person.name())) {
+            shared.add(contact.receiver());
+          }
         }
-        // A default step to a receiver is not meant for that receiver's own alerts.
-        var self = new Step.ToReceiver(receiver);
-        List<Step> inherited =
-                defaultSteps.orElseGet(() ->
-                        terms.of(receiver).escalations().stream()
-                                .map(step ->
-                                        new Step(
-                                                new Step.ToReceiver(step.receiver()),
-                                                step.after(),
-                                                Optional.empty()))
-                                .toList());
-        return inherited.isEmpty()
-                ? inherited
-                : inherited.stream().filter(step -> !step.target().equals(self)).toList();
+      }
     }
+    people.keySet().removeAll(shared);
+    return people;
+  }
 
-    /// By receiver, the person whom it reaches. One that several people share is left out.
-    public Map<String, String> peopleByReceiver() {
-        var people = new HashMap<String, String>();
-        var shared = new HashSet<String>();
-        for (Schedule schedule : schedules.values()) {
-            for (Person person : schedule.people().values()) {
-                for (Person.Contact contact : person.contacts()) {
-                    if (!people.computeIfAbsent(contact.receiver(), _ -> person.name())
-                            .equals(person.name())) {
-                        shared.add(contact.receiver());
-                    }
-                }
-            }
-        }
-        people.keySet().removeAll(shared);
-        return people;
+  /// Adds the sections of teams. Their names have a prefix, which the server's cannot have.
+  public OnCallConfig with(List<OnCallConfig> teams) {
+    var allSteps = new HashMap<>(steps);
+    var allPolicies = new HashMap<>(teamPolicies);
+    var allSchedules = new HashMap<>(schedules);
+    var allHeartbeats = new HashMap<>(heartbeats);
+    for (OnCallConfig team : teams) {
+      allHeartbeats.putAll(team.heartbeats);
+      allSteps.putAll(team.steps);
+      allPolicies.putAll(team.teamPolicies);
+      allSchedules.putAll(team.schedules);
     }
+    return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats);
+  }
 
-    /// Adds the sections of teams. Their names have a prefix, which the server's cannot have.
-    public OnCallConfig with(List<OnCallConfig> teams) {
-        var allSteps = new HashMap<>(steps);
-        var allPolicies = new HashMap<>(teamPolicies);
-        var allSchedules = new HashMap<>(schedules);
-        var allHeartbeats = new HashMap<>(heartbeats);
-        for (OnCallConfig team : teams) {
-            allHeartbeats.putAll(team.heartbeats);
-            allSteps.putAll(team.steps);
-            allPolicies.putAll(team.teamPolicies);
-            allSchedules.putAll(team.schedules);
-        }
-        return new OnCallConfig(defaultSteps, allSteps, allPolicies, allSchedules, allHeartbeats);
-    }
+  /// The same with the teams of receivers.
+  public OnCallConfig ownedBy(Map<String, Scope> teams) {
+    return new OnCallConfig(defaultSteps, steps, teamPolicies, schedules, heartbeats, teams);
+  }
 
-    /// The same with the teams of receivers.
-    public OnCallConfig ownedBy(Map<String, Scope> teams) {
-        return new OnCallConfig(defaultSteps, steps, teamPolicies, schedules, heartbeats, teams);
-    }
-
-    /// The server's delivery policies, with those of teams added.
-    public DeliveryPolicies addTeamPolicies(DeliveryPolicies server) {
-        var all = new HashMap<>(server.byReceiver());
-        teamPolicies.forEach(
-                (receiver, policy) -> all.put(receiver, policy.over(server.standard())));
-        return new DeliveryPolicies(server.standard(), all);
-    }
+  /// The server's delivery policies, with those of teams added.
+  public DeliveryPolicies addTeamPolicies(DeliveryPolicies server) {
+    var all = new HashMap<>(server.byReceiver());
+    teamPolicies.forEach((receiver, policy) -> all.put(receiver, policy.over(server.standard())));
+    return new DeliveryPolicies(server.standard(), all);
+  }
 }

@@ -1,7 +1,5 @@
 package tocsin.oncall;
 
-import tocsin.outbox.DeliveryPolicy;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import tocsin.outbox.DeliveryPolicy;
 
 /// Turns the steps of a receiver into a [Chain]. It keeps no state, so all members agree.
 ///
@@ -25,207 +24,175 @@ import java.util.stream.Collectors;
 /// the schedule's fallback does, and then the next step. So each `add` method returns the time of
 /// its last page if all its pages have failed, and nothing while somebody may be reached.
 final class Paging {
-    /// Beyond either bound, the steps of a further receiver count as failed.
-    private static final int MAX_DEPTH = 5;
+  /// Beyond either bound, the steps of a further receiver count as failed.
+  private static final int MAX_DEPTH = 5;
 
-    private static final int MAX_PAGES = 1_000;
+  private static final int MAX_PAGES = 1_000;
 
-    private final ReceiverGraph reach;
-    private final Instant now;
-    private final Deliveries deliveries;
-    private final List<Page> pages = new ArrayList<>();
-    private final Set<String> schedules = new HashSet<>();
-    private final TreeSet<Instant> changes = new TreeSet<>();
+  private final ReceiverGraph reach;
+  private final Instant now;
+  private final Deliveries deliveries;
+  private final List<Page> pages = new ArrayList<>();
+  private final Set<String> schedules = new HashSet<>();
+  private final TreeSet<Instant> changes = new TreeSet<>();
 
-    /// The receivers whose steps are being added. A page that leads back to one reaches nobody.
-    private final Set<String> path = new HashSet<>();
+  /// The receivers whose steps are being added. A page that leads back to one reaches nobody.
+  private final Set<String> path = new HashSet<>();
 
-    private Paging(ReceiverGraph reach, Instant now, Deliveries deliveries) {
-        this.reach = reach;
-        this.now = now;
-        this.deliveries = deliveries;
+  private Paging(ReceiverGraph reach, Instant now, Deliveries deliveries) {
+    this.reach = reach;
+    this.now = now;
+    this.deliveries = deliveries;
+  }
+
+  static Chain chain(
+      ReceiverGraph reach, String receiver, Instant start, Instant now, Deliveries deliveries) {
+    var paging = new Paging(reach, now, deliveries);
+    Optional<Instant> failed = paging.addAll(receiver, start);
+    paging.pages.sort(Comparator.comparing(Page::first));
+    return new Chain(
+        paging.pages,
+        failed.filter(at -> !at.isAfter(now)).isPresent(),
+        paging.schedules,
+        Optional.ofNullable(paging.changes.higher(now)));
+  }
+
+  private Optional<Instant> addAll(String receiver, Instant start) {
+    path.add(receiver);
+    Optional<Instant> failed = Optional.empty();
+    if (!reach.isEmpty(receiver)) {
+      failed = add(new Page(receiver, start, Optional.empty(), new Page.Routed()));
     }
-
-    static Chain chain(
-            ReceiverGraph reach,
-            String receiver,
-            Instant start,
-            Instant now,
-            Deliveries deliveries) {
-        var paging = new Paging(reach, now, deliveries);
-        Optional<Instant> failed = paging.addAll(receiver, start);
-        paging.pages.sort(Comparator.comparing(Page::first));
-        return new Chain(
-                paging.pages,
-                failed.filter(at -> !at.isAfter(now)).isPresent(),
-                paging.schedules,
-                Optional.ofNullable(paging.changes.higher(now)));
+    // Steps are for when its own integrations, such as a chat, are not enough.
+    if (!reach.steps(receiver).isEmpty()) {
+      failed = addSteps(receiver, start);
     }
-
-    private Optional<Instant> addAll(String receiver, Instant start) {
-        path.add(receiver);
-        Optional<Instant> failed = Optional.empty();
-        if (!reach.isEmpty(receiver)) {
-            failed = add(new Page(receiver, start, Optional.empty(), new Page.Routed()));
-        }
-        // Steps are for when its own integrations, such as a chat, are not enough.
-        if (!reach.steps(receiver).isEmpty()) {
-            failed = addSteps(receiver, start);
-        }
-        var results = new ArrayList<>(List.of(failed));
-        for (Page page : List.copyOf(pages)) {
-            Optional<Instant> since =
-                    page.first().isAfter(now)
-                            ? Optional.empty()
-                            : deliveries.pendingSince(page.receiver(), page.first());
-            if (since.isPresent()
-                    || (failed.isPresent() && !(page.cause() instanceof Page.Routed))) {
-                var fallbacks = new LinkedHashSet<DeliveryPolicy.Fallback>();
-                reach.fallback(page.receiver()).ifPresent(fallbacks::add);
-                reach.fallback(receiver).ifPresent(fallbacks::add);
-                fallbacks.removeIf(to -> to.receiver().equals(page.receiver()));
-                fallbacks.forEach(
-                        to -> results.add(addFallback(to, page, since.orElse(page.first()))));
-            }
-        }
-        return all(results);
+    var results = new ArrayList<>(List.of(failed));
+    for (Page page : List.copyOf(pages)) {
+      Optional<Instant> since =
+          page.first().isAfter(now)
+              ? Optional.empty()
+              : deliveries.pendingSince(page.receiver(), page.first());
+      if (since.isPresent() || (failed.isPresent() && !(page.cause() instanceof Page.Routed))) {
+        var fallbacks = new LinkedHashSet<DeliveryPolicy.Fallback>();
+        reach.fallback(page.receiver()).ifPresent(fallbacks::add);
+        reach.fallback(receiver).ifPresent(fallbacks::add);
+        fallbacks.removeIf(to -> to.receiver().equals(page.receiver()));
+        fallbacks.forEach(to -> results.add(addFallback(to, page, since.orElse(page.first()))));
+      }
     }
+    return all(results);
+  }
 
-    /// The outbox's fallback. One that has been notified since the covered page gets no repeat.
-    private Optional<Instant> addFallback(
-            DeliveryPolicy.Fallback to, Page covered, Instant pendingSince) {
-        int known = pages.size();
-        Optional<Instant> failed =
-                add(
-                        new Page(
-                                to.receiver(),
-                                pendingSince.plus(to.after()),
-                                Optional.empty(),
-                                new Page.Overdue(covered.receiver(), to.after())));
-        pages.subList(known, pages.size()).replaceAll(page -> page.servedFrom(covered.first()));
-        return failed;
-    }
+  /// The outbox's fallback. One that has been notified since the covered page gets no repeat.
+  private Optional<Instant> addFallback(
+      DeliveryPolicy.Fallback to, Page covered, Instant pendingSince) {
+    int known = pages.size();
+    Optional<Instant> failed =
+        add(
+            new Page(
+                to.receiver(),
+                pendingSince.plus(to.after()),
+                Optional.empty(),
+                new Page.Overdue(covered.receiver(), to.after())));
+    pages.subList(known, pages.size()).replaceAll(page -> page.servedFrom(covered.first()));
+    return failed;
+  }
 
-    private Optional<Instant> addSteps(String receiver, Instant start) {
-        var results = new ArrayList<Optional<Instant>>();
-        TreeMap<Duration, List<Step>> byDelay =
-                reach.steps(receiver).stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Step::after, TreeMap::new, Collectors.toList()));
-        byDelay.forEach((after, together) -> {
-            Instant planned = start.plus(after);
-            Optional<Instant> early =
-                    results.isEmpty()
-                            ? Optional.empty()
-                            : results.getLast().filter(planned::isAfter);
-            Page.Cause cause = early.isPresent() ? new Page.Early() : new Page.Named(after);
-            results.add(
-                    all(
-                            together.stream()
-                                    .map(step -> addStep(step, early.orElse(planned), cause))
-                                    .toList()));
-        });
-        return all(results);
-    }
+  private Optional<Instant> addSteps(String receiver, Instant start) {
+    var results = new ArrayList<Optional<Instant>>();
+    TreeMap<Duration, List<Step>> byDelay =
+        reach.steps(receiver).stream()
+            .collect(Collectors.groupingBy(Step::after, TreeMap::new, Collectors.toList()));
+    byDelay.forEach((after, together) -> {
+      Instant planned = start.plus(after);
+      Optional<Instant> early =
+          results.isEmpty() ? Optional.empty() : results.getLast().filter(planned::isAfter);
+      Page.Cause cause = early.isPresent() ? new Page.Early() : new Page.Named(after);
+      results.add(
+          all(together.stream().map(step -> addStep(step, early.orElse(planned), cause)).toList()));
+    });
+    return all(results);
+  }
 
-    private Optional<Instant> addStep(Step step, Instant due, Page.Cause ifNamed) {
-        return switch (step.target()) {
-            case Step.ToReceiver(var name) -> add(new Page(name, due, step.every(), ifNamed));
-            case Step.ToSchedule(var name, boolean next) ->
-                    reach.roster(name)
-                            .flatMap(roster -> addSchedule(roster, next, due, step.every()));
-        };
-    }
+  private Optional<Instant> addStep(Step step, Instant due, Page.Cause ifNamed) {
+    return switch (step.target()) {
+      case Step.ToReceiver(var name) -> add(new Page(name, due, step.every(), ifNamed));
+      case Step.ToSchedule(var name, boolean next) ->
+          reach.roster(name).flatMap(roster -> addSchedule(roster, next, due, step.every()));
+    };
+  }
 
-    private Optional<Instant> addSchedule(
-            Roster roster, boolean next, Instant due, Optional<Duration> every) {
-        String schedule = roster.schedule().name();
-        String fallback = roster.schedule().fallback();
-        if (schedules.add(schedule)) {
-            roster.nextBoundary(now).ifPresent(changes::add);
-        }
-        Instant at = next || due.isAfter(now) ? due : now;
-        var onCall = roster.at(at);
-        List<String> people = next ? roster.backup(due) : List.copyOf(onCall.keySet());
-        if (people.isEmpty()) {
-            Instant since = roster.since(due, at, Set::isEmpty);
-            return add(new Page(fallback, since, every, new Page.Nobody(schedule, next)));
-        }
-        var results = new ArrayList<Optional<Instant>>();
-        for (String name : people) {
-            Instant reached = roster.since(due, at, names -> names.contains(name));
-            Shift.Source source = onCall.get(name);
-            Page.Cause cause =
-                    source == null
-                            ? new Page.Next(schedule, name)
-                            : new Page.OnCall(schedule, name, source);
-            Optional<Person> person = roster.person(name);
-            results.add(
-                    person.isPresent()
-                            ? addPerson(person.get(), reached, every, cause)
-                            : add(
-                                    new Page(
-                                            fallback,
-                                            reached,
-                                            every,
-                                            new Page.Unknown(schedule, name))));
-        }
-        return all(results)
-                .flatMap(failed ->
-                        add(
-                                new Page(
-                                        fallback,
-                                        failed,
-                                        every,
-                                        new Page.Unreachable(schedule, people))));
+  private Optional<Instant> addSchedule(
+      Roster roster, boolean next, Instant due, Optional<Duration> every) {
+    String schedule = roster.schedule().name();
+    String fallback = roster.schedule().fallback();
+    if (schedules.add(schedule)) {
+      roster.nextBoundary(now).ifPresent(changes::add);
     }
+    Instant at = next || due.isAfter(now) ? due : now;
+    var onCall = roster.at(at);
+    List<String> people = next ? roster.backup(due) : List.copyOf(onCall.keySet());
+    if (people.isEmpty()) {
+      Instant since = roster.since(due, at, Set::isEmpty);
+      return add(new Page(fallback, since, every, new Page.Nobody(schedule, next)));
+    }
+    var results = new ArrayList<Optional<Instant>>();
+    for (String name : people) {
+      Instant reached = roster.since(due, at, names -> names.contains(name));
+      Shift.Source source = onCall.get(name);
+      Page.Cause cause =
+          source == null ? new Page.Next(schedule, name) : new Page.OnCall(schedule, name, source);
+      Optional<Person> person = roster.person(name);
+      results.add(
+          person.isPresent()
+              ? addPerson(person.get(), reached, every, cause)
+              : add(new Page(fallback, reached, every, new Page.Unknown(schedule, name))));
+    }
+    return all(results)
+        .flatMap(failed ->
+            add(new Page(fallback, failed, every, new Page.Unreachable(schedule, people))));
+  }
 
-    private Optional<Instant> addPerson(
-            Person person, Instant reached, Optional<Duration> every, Page.Cause cause) {
-        var results = new ArrayList<>(List.of(Optional.of(reached)));
-        Optional<Instant> failed = Optional.empty();
-        for (Person.Contact contact : person.contacts()) {
-            Instant first = failed.orElse(reached.plus(contact.after()));
-            failed =
-                    add(
-                            new Page(
-                                    contact.receiver(),
-                                    first,
-                                    contact.every().or(() -> every),
-                                    cause));
-            results.add(failed);
-        }
-        return all(results);
+  private Optional<Instant> addPerson(
+      Person person, Instant reached, Optional<Duration> every, Page.Cause cause) {
+    var results = new ArrayList<>(List.of(Optional.of(reached)));
+    Optional<Instant> failed = Optional.empty();
+    for (Person.Contact contact : person.contacts()) {
+      Instant first = failed.orElse(reached.plus(contact.after()));
+      failed = add(new Page(contact.receiver(), first, contact.every().or(() -> every), cause));
+      results.add(failed);
     }
+    return all(results);
+  }
 
-    private Optional<Instant> add(Page page) {
-        String receiver = page.receiver();
-        if (reach.delegates(receiver)
-                && path.size() <= MAX_DEPTH
-                && pages.size() < MAX_PAGES
-                && path.add(receiver)) {
-            int known = pages.size();
-            Optional<Instant> failed = addSteps(receiver, page.first());
-            pages.subList(known, pages.size()).replaceAll(each -> each.orEvery(page.every()));
-            path.remove(receiver);
-            return failed;
-        }
-        pages.add(page);
-        if (reach.isEmpty(receiver)) {
-            return Optional.of(page.first());
-        }
-        Optional<Instant> from =
-                page.first().isAfter(now)
-                        ? Optional.empty()
-                        : deliveries.failedFrom(receiver, page.first());
-        from.ifPresent(changes::add);
-        return from.filter(at -> !at.isAfter(now)).map(_ -> page.first());
+  private Optional<Instant> add(Page page) {
+    String receiver = page.receiver();
+    if (reach.delegates(receiver)
+        && path.size() <= MAX_DEPTH
+        && pages.size() < MAX_PAGES
+        && path.add(receiver)) {
+      int known = pages.size();
+      Optional<Instant> failed = addSteps(receiver, page.first());
+      pages.subList(known, pages.size()).replaceAll(each -> each.orEvery(page.every()));
+      path.remove(receiver);
+      return failed;
     }
+    pages.add(page);
+    if (reach.isEmpty(receiver)) {
+      return Optional.of(page.first());
+    }
+    Optional<Instant> from =
+        page.first().isAfter(now)
+            ? Optional.empty()
+            : deliveries.failedFrom(receiver, page.first());
+    from.ifPresent(changes::add);
+    return from.filter(at -> !at.isAfter(now)).map(_ -> page.first());
+  }
 
-    private static Optional<Instant> all(List<Optional<Instant>> results) {
-        return results.contains(Optional.empty())
-                ? Optional.empty()
-                : results.stream().flatMap(Optional::stream).max(Comparator.naturalOrder());
-    }
+  private static Optional<Instant> all(List<Optional<Instant>> results) {
+    return results.contains(Optional.empty())
+        ? Optional.empty()
+        : results.stream().flatMap(Optional::stream).max(Comparator.naturalOrder());
+  }
 }

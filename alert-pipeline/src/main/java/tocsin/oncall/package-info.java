@@ -1,8 +1,8 @@
 /// Escalation steps, people, schedules and overrides: who is paged, and when. This package is not
 /// API.
 ///
-/// One function, `ReceiverGraph`, turns a receiver and a time into a chain of pages. Delivery, `explain`,
-/// the checks and the console all use it.
+/// One function, `ReceiverGraph`, turns a receiver and a time into a chain of pages. Delivery,
+/// `explain`, the checks and the console all use it.
 ///
 /// Ana's push is rejected at 03:00, and her mail server is down. Her mail is tried at 03:00 instead
 /// of 03:03. At 03:02 it counts as failed, and the schedule's fallback is paged. Ben's step stays

@@ -10,7 +10,7 @@ import java.util.Optional;
 /// @param digestAbove more deliveries than this must wait for a digest; 0 disables digests
 /// @param digestAfter how long the oldest must have waited for a digest
 public record QueueLimits(
-        int concurrency, Optional<Rate> rate, int digestAbove, Duration digestAfter) {
-    /// A token bucket with one token for each request.
-    public record Rate(double perSecond, int burst) {}
+    int concurrency, Optional<Rate> rate, int digestAbove, Duration digestAfter) {
+  /// A token bucket with one token for each request.
+  public record Rate(double perSecond, int burst) {}
 }

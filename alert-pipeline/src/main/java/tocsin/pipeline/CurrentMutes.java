@@ -1,5 +1,8 @@
 package tocsin.pipeline;
 
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.function.Supplier;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Mutes;
 import tocsin.inhibit.CycleChoices.Prospect;
@@ -9,50 +12,45 @@ import tocsin.oncall.ReceiverGraph;
 import tocsin.routing.Route;
 import tocsin.silence.Silences;
 
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.function.Supplier;
-
 /// Answers questions about muting between flushes. Confined to the pipeline's loop.
 record CurrentMutes(
-        InstantSource clock,
-        Supplier<Views.Current> current,
-        Silences silences,
-        Notifications notifications,
-        Supplier<ReceiverGraph> reach)
-        implements Mutes {
-    @Override
-    public boolean isSuppressed(Alert alert) {
-        return isSuppressed(alert.labels(), clock.instant());
-    }
+    InstantSource clock,
+    Supplier<Views.Current> current,
+    Silences silences,
+    Notifications notifications,
+    Supplier<ReceiverGraph> reach)
+    implements Mutes {
+  @Override
+  public boolean isSuppressed(Alert alert) {
+    return isSuppressed(alert.labels(), clock.instant());
+  }
 
-    /// Whether an alert is inhibited or silenced.
-    boolean isSuppressed(Labels alert, Instant at) {
-        return current.get().inhibitor().muting(alert, at).isPresent() || isSilenced(alert, at);
-    }
+  /// Whether an alert is inhibited or silenced.
+  boolean isSuppressed(Labels alert, Instant at) {
+    return current.get().inhibitor().muting(alert, at).isPresent() || isSilenced(alert, at);
+  }
 
-    @Override
-    public boolean isOpen(Route route, Instant at) {
-        return current.get().calendar().mutedBy(route, at).isEmpty();
-    }
+  @Override
+  public boolean isOpen(Route route, Instant at) {
+    return current.get().calendar().mutedBy(route, at).isEmpty();
+  }
 
-    /// What would become of an alert if nothing inhibited it.
-    Prospect prospect(Alert alert) {
-        boolean hasOpenRoute = false;
-        for (Route route : current.get().config().route().match(alert.labels())) {
-            String group = notifications.groupKey(route, alert);
-            if (notifications.isOutstanding(group, route.receiver(), alert.fingerprint())) {
-                return Prospect.NOTIFIED;
-            }
-            hasOpenRoute |=
-                    isOpen(route, clock.instant()) && !reach.get().discards(route.receiver());
-        }
-        return hasOpenRoute && !isSilenced(alert.labels(), clock.instant())
-                ? Prospect.DELIVERABLE
-                : Prospect.UNDELIVERABLE;
+  /// What would become of an alert if nothing inhibited it.
+  Prospect prospect(Alert alert) {
+    boolean hasOpenRoute = false;
+    for (Route route : current.get().config().route().match(alert.labels())) {
+      String group = notifications.groupKey(route, alert);
+      if (notifications.isOutstanding(group, route.receiver(), alert.fingerprint())) {
+        return Prospect.NOTIFIED;
+      }
+      hasOpenRoute |= isOpen(route, clock.instant()) && !reach.get().discards(route.receiver());
     }
+    return hasOpenRoute && !isSilenced(alert.labels(), clock.instant())
+        ? Prospect.DELIVERABLE
+        : Prospect.UNDELIVERABLE;
+  }
 
-    private boolean isSilenced(Labels alert, Instant at) {
-        return !silences.muting(alert, at).isEmpty();
-    }
+  private boolean isSilenced(Labels alert, Instant at) {
+    return !silences.muting(alert, at).isEmpty();
+  }
 }

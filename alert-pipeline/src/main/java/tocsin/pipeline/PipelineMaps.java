@@ -1,5 +1,6 @@
 package tocsin.pipeline;
 
+import java.time.Instant;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.alerts.AlertKey;
@@ -37,42 +38,40 @@ import tocsin.replica.Replication;
 import tocsin.silence.Silence;
 import tocsin.silence.SilenceSchema;
 
-import java.time.Instant;
-
 /// The replicated maps of a pipeline, except those of late samples.
 record PipelineMaps(
-        ReplicatedMap<String, Silence> silences,
-        ReplicatedMap<LogKey, SharedEntry> log,
-        ReplicatedMap<AlertKey, Alert> alerts,
-        ReplicatedMap<Fingerprint, Acknowledgement> acks,
-        ReplicatedMap<IncidentKey, Incident> incidents,
-        ReplicatedMap<String, ShiftOverride> overrides,
-        ReplicatedMap<String, SenderStatusSchema.SenderStatus> shifts,
-        ReplicatedMap<LogKey, Claim> claims,
-        ReplicatedMap<LogKey, OutboxEntry> outbox,
-        ReplicatedMap<IntegrationId, Pause> pauses,
-        ReplicatedMap<String, Receipt> receipts,
-        ReplicatedMap<Fingerprint, ChoiceSchema.Choice> choices,
-        ReplicatedMap<Instant, UptimeSchema.Period> uptime,
-        ReplicatedMap<GroupKey, GroupState> groups,
-        ReplicatedMap<LogKey, Notification> deferred) {
-    static PipelineMaps open(
-            Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
-        return new PipelineMaps(
-                replication.open(new SilenceSchema(settings.retention()), loop),
-                replication.open(new LogSchema(), loop),
-                replication.open(new AlertSchema(settings.keepResolved(), pool), loop),
-                replication.open(new AckSchema(settings.retention()), loop),
-                replication.open(new IncidentSchema(settings.retention()), loop),
-                replication.open(new OverrideSchema(), loop),
-                replication.open(new SenderStatusSchema(), loop),
-                replication.open(new ClaimSchema(), loop),
-                replication.open(new OutboxSchema(), loop),
-                replication.open(new PauseSchema(), loop),
-                replication.open(new ReceiptSchema(), loop),
-                replication.open(new ChoiceSchema(), loop),
-                replication.open(new UptimeSchema(), loop),
-                replication.open(new GroupSchema(), loop),
-                replication.open(new DeferredSchema(), loop));
-    }
+    ReplicatedMap<String, Silence> silences,
+    ReplicatedMap<LogKey, SharedEntry> log,
+    ReplicatedMap<AlertKey, Alert> alerts,
+    ReplicatedMap<Fingerprint, Acknowledgement> acks,
+    ReplicatedMap<IncidentKey, Incident> incidents,
+    ReplicatedMap<String, ShiftOverride> overrides,
+    ReplicatedMap<String, SenderStatusSchema.SenderStatus> shifts,
+    ReplicatedMap<LogKey, Claim> claims,
+    ReplicatedMap<LogKey, OutboxEntry> outbox,
+    ReplicatedMap<IntegrationId, Pause> pauses,
+    ReplicatedMap<String, Receipt> receipts,
+    ReplicatedMap<Fingerprint, ChoiceSchema.Choice> choices,
+    ReplicatedMap<Instant, UptimeSchema.Period> uptime,
+    ReplicatedMap<GroupKey, GroupState> groups,
+    ReplicatedMap<LogKey, Notification> deferred) {
+  static PipelineMaps open(
+      Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
+    return new PipelineMaps(
+        replication.open(new SilenceSchema(settings.retention()), loop),
+        replication.open(new LogSchema(), loop),
+        replication.open(new AlertSchema(settings.keepResolved(), pool), loop),
+        replication.open(new AckSchema(settings.retention()), loop),
+        replication.open(new IncidentSchema(settings.retention()), loop),
+        replication.open(new OverrideSchema(), loop),
+        replication.open(new SenderStatusSchema(), loop),
+        replication.open(new ClaimSchema(), loop),
+        replication.open(new OutboxSchema(), loop),
+        replication.open(new PauseSchema(), loop),
+        replication.open(new ReceiptSchema(), loop),
+        replication.open(new ChoiceSchema(), loop),
+        replication.open(new UptimeSchema(), loop),
+        replication.open(new GroupSchema(), loop),
+        replication.open(new DeferredSchema(), loop));
+  }
 }

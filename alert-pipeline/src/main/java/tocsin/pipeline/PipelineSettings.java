@@ -1,9 +1,8 @@
 package tocsin.pipeline;
 
+import java.time.Duration;
 import tocsin.alerts.AlertLimits;
 import tocsin.cluster.ClusterTiming;
-
-import java.time.Duration;
 
 /// The pipeline's flags, fixed for the life of the process. A limit of zero means none.
 ///
@@ -15,54 +14,54 @@ import java.time.Duration;
 /// @param maxGroups alerts that need a further group are counted and not grouped
 /// @param maxSilences includes expired silences within their retention
 public record PipelineSettings(
-        Duration retention,
-        Duration keepResolved,
-        Duration startDelay,
-        Duration peerStep,
-        AlertLimits.Bounds alerts,
-        int maxGroups,
-        int maxSilences,
-        int maxSilenceBytes,
-        MetricLabels metricLabels) {
+    Duration retention,
+    Duration keepResolved,
+    Duration startDelay,
+    Duration peerStep,
+    AlertLimits.Bounds alerts,
+    int maxGroups,
+    int maxSilences,
+    int maxSilenceBytes,
+    MetricLabels metricLabels) {
 
-    /// Optional labels, which can create many series.
-    ///
-    /// @param receiverName `receiver_name` on the notification metrics
-    /// @param groupKey `group_key` on `alertmanager_alerts`
-    public record MetricLabels(boolean receiverName, boolean groupKey) {}
+  /// Optional labels, which can create many series.
+  ///
+  /// @param receiverName `receiver_name` on the notification metrics
+  /// @param groupKey `group_key` on `alertmanager_alerts`
+  public record MetricLabels(boolean receiverName, boolean groupKey) {}
 
-    /// Settings without optional metric labels.
-    public PipelineSettings(
-            Duration retention,
-            Duration keepResolved,
-            Duration startDelay,
-            Duration peerStep,
-            AlertLimits.Bounds alerts,
-            int maxGroups,
-            int maxSilences,
-            int maxSilenceBytes) {
-        this(
-                retention,
-                keepResolved,
-                startDelay,
-                peerStep,
-                alerts,
-                maxGroups,
-                maxSilences,
-                maxSilenceBytes,
-                new MetricLabels(false, false));
-    }
+  /// Settings without optional metric labels.
+  public PipelineSettings(
+      Duration retention,
+      Duration keepResolved,
+      Duration startDelay,
+      Duration peerStep,
+      AlertLimits.Bounds alerts,
+      int maxGroups,
+      int maxSilences,
+      int maxSilenceBytes) {
+    this(
+        retention,
+        keepResolved,
+        startDelay,
+        peerStep,
+        alerts,
+        maxGroups,
+        maxSilences,
+        maxSilenceBytes,
+        new MetricLabels(false, false));
+  }
 
-    /// Alertmanager's defaults, and a limit of one million alerts.
-    public static PipelineSettings defaults() {
-        return new PipelineSettings(
-                Duration.ofHours(120),
-                Duration.ofHours(3),
-                Duration.ZERO,
-                ClusterTiming.DEFAULT.peerTimeout(),
-                new AlertLimits.Bounds(1_000_000, 0, false, () -> false),
-                0,
-                0,
-                0);
-    }
+  /// Alertmanager's defaults, and a limit of one million alerts.
+  public static PipelineSettings defaults() {
+    return new PipelineSettings(
+        Duration.ofHours(120),
+        Duration.ofHours(3),
+        Duration.ZERO,
+        ClusterTiming.DEFAULT.peerTimeout(),
+        new AlertLimits.Bounds(1_000_000, 0, false, () -> false),
+        0,
+        0,
+        0);
+  }
 }

@@ -5,6 +5,6 @@ package tocsin.pipeline;
 ///
 /// @param muted by a time interval
 public record StateFilter(boolean active, boolean silenced, boolean inhibited, boolean muted) {
-    /// All alerts.
-    public static final StateFilter ALL = new StateFilter(true, true, true, true);
+  /// All alerts.
+  public static final StateFilter ALL = new StateFilter(true, true, true, true);
 }

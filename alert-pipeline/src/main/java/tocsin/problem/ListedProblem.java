@@ -8,4 +8,4 @@ import java.util.Optional;
 /// @param since when this member first saw it, or the start of its alert if that is earlier
 /// @param absence what a person can retire to end it
 public record ListedProblem(
-        Problem problem, Instant since, Optional<String> team, Optional<Absence> absence) {}
+    Problem problem, Instant since, Optional<String> team, Optional<Absence> absence) {}

@@ -1,10 +1,9 @@
 package tocsin.problem;
 
-import tocsin.labels.Labels;
-
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.labels.Labels;
 
 /// The section `problems` of `tocsin.yml`.
 ///
@@ -14,29 +13,28 @@ import java.util.Set;
 /// @param lastResort a receiver
 /// @param stopWatchdog whether an alert that needs the last resort inhibits `Watchdog`
 public record ProblemSettings(
-        boolean alerts,
-        Set<String> disabled,
-        Labels labels,
-        Optional<String> lastResort,
-        boolean stopWatchdog) {
-    public static final ProblemSettings DEFAULT = defaults(System.getenv());
+    boolean alerts,
+    Set<String> disabled,
+    Labels labels,
+    Optional<String> lastResort,
+    boolean stopWatchdog) {
+  public static final ProblemSettings DEFAULT = defaults(System.getenv());
 
-    /// The settings without a `tocsin.yml`. The chart passes its namespace in a variable, because
-    /// the members that a rolling upgrade has not replaced yet would refuse a new key in the file.
-    public static ProblemSettings defaults(Map<String, String> environment) {
-        Labels labels = Labels.of("namespace", environment.getOrDefault("TOCSIN_NAMESPACE", ""));
-        return new ProblemSettings(true, Set.of(), labels, Optional.empty(), false);
-    }
+  /// The settings without a `tocsin.yml`. The chart passes its namespace in a variable, because the
+  /// members that a rolling upgrade has not replaced yet would refuse a new key in the file.
+  public static ProblemSettings defaults(Map<String, String> environment) {
+    Labels labels = Labels.of("namespace", environment.getOrDefault("TOCSIN_NAMESPACE", ""));
+    return new ProblemSettings(true, Set.of(), labels, Optional.empty(), false);
+  }
 
-    /// The same with `alerts: false`.
-    public ProblemSettings releasedOnly() {
-        return new ProblemSettings(false, disabled, Labels.EMPTY, Optional.empty(), false);
-    }
+  /// The same with `alerts: false`.
+  public ProblemSettings releasedOnly() {
+    return new ProblemSettings(false, disabled, Labels.EMPTY, Optional.empty(), false);
+  }
 
-    public boolean allows(ProblemKind.Alarm alarm) {
-        return (alerts || alarm.isReleased())
-                && !disabled.contains(alarm.name())
-                && (lastResort.isPresent()
-                        || !alarm.name().equals(ProblemKind.LONG_SILENCE.alarmName()));
-    }
+  public boolean allows(ProblemKind.Alarm alarm) {
+    return (alerts || alarm.isReleased())
+        && !disabled.contains(alarm.name())
+        && (lastResort.isPresent() || !alarm.name().equals(ProblemKind.LONG_SILENCE.alarmName()));
+  }
 }

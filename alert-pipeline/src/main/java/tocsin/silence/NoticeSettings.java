@@ -1,9 +1,8 @@
 package tocsin.silence;
 
-import tocsin.labels.Labels;
-
 import java.time.Duration;
 import java.util.List;
+import tocsin.labels.Labels;
 
 /// Which alerts are raised about silences.
 ///
@@ -12,13 +11,13 @@ import java.util.List;
 /// @param copyLabels the names of the equality matchers that become labels of the notice
 
 public record NoticeSettings(
-        boolean created, Duration expiringWithin, Labels labels, List<String> copyLabels) {
-    /// No notices.
-    public static final NoticeSettings NONE =
-            new NoticeSettings(false, Duration.ZERO, Labels.EMPTY, List.of());
+    boolean created, Duration expiringWithin, Labels labels, List<String> copyLabels) {
+  /// No notices.
+  public static final NoticeSettings NONE =
+      new NoticeSettings(false, Duration.ZERO, Labels.EMPTY, List.of());
 
-    /// Copies the list.
-    public NoticeSettings {
-        copyLabels = List.copyOf(copyLabels);
-    }
+  /// Copies the list.
+  public NoticeSettings {
+    copyLabels = List.copyOf(copyLabels);
+  }
 }

@@ -18,62 +18,60 @@ import java.util.Optional;
 /// @param daysOfMonth negative days count from the end: -1 is the last
 /// @param months January is 1
 public record TimeInterval(
-        Optional<List<Range>> times,
-        Optional<List<Range>> weekdays,
-        Optional<List<Range>> daysOfMonth,
-        Optional<List<Range>> months,
-        Optional<List<Range>> years,
-        ZoneId location) {
+    Optional<List<Range>> times,
+    Optional<List<Range>> weekdays,
+    Optional<List<Range>> daysOfMonth,
+    Optional<List<Range>> months,
+    Optional<List<Range>> years,
+    ZoneId location) {
 
-    /// Contains every instant.
-    public static final TimeInterval ALWAYS =
-            new TimeInterval(
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    Optional.empty(),
-                    ZoneOffset.UTC);
+  /// Contains every instant.
+  public static final TimeInterval ALWAYS =
+      new TimeInterval(
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          ZoneOffset.UTC);
 
-    /// Copies the lists.
-    public TimeInterval {
-        times = times.map(List::copyOf);
-        weekdays = weekdays.map(List::copyOf);
-        daysOfMonth = daysOfMonth.map(List::copyOf);
-        months = months.map(List::copyOf);
-        years = years.map(List::copyOf);
-    }
+  /// Copies the lists.
+  public TimeInterval {
+    times = times.map(List::copyOf);
+    weekdays = weekdays.map(List::copyOf);
+    daysOfMonth = daysOfMonth.map(List::copyOf);
+    months = months.map(List::copyOf);
+    years = years.map(List::copyOf);
+  }
 
-    /// Whether the interval contains an instant.
-    public boolean contains(Instant at) {
-        ZonedDateTime wall = at.atZone(location);
-        return within(years, wall.getYear())
-                && within(months, wall.getMonthValue())
-                && onDay(wall)
-                && within(weekdays, wall.getDayOfWeek().getValue() % 7)
-                && atTime(60 * wall.getHour() + wall.getMinute());
-    }
+  /// Whether the interval contains an instant.
+  public boolean contains(Instant at) {
+    ZonedDateTime wall = at.atZone(location);
+    return within(years, wall.getYear())
+        && within(months, wall.getMonthValue())
+        && onDay(wall)
+        && within(weekdays, wall.getDayOfWeek().getValue() % 7)
+        && atTime(60 * wall.getHour() + wall.getMinute());
+  }
 
-    private static boolean within(Optional<List<Range>> field, int value) {
-        return field.isEmpty() || field.get().stream().anyMatch(range -> range.has(value));
-    }
+  private static boolean within(Optional<List<Range>> field, int value) {
+    return field.isEmpty() || field.get().stream().anyMatch(range -> range.has(value));
+  }
 
-    private boolean atTime(int minute) {
-        return times.isEmpty()
-                || times.get().stream()
-                        .anyMatch(range -> minute >= range.begin() && minute < range.end());
-    }
+  private boolean atTime(int minute) {
+    return times.isEmpty()
+        || times.get().stream().anyMatch(range -> minute >= range.begin() && minute < range.end());
+  }
 
-    private boolean onDay(ZonedDateTime wall) {
-        int last = YearMonth.from(wall).lengthOfMonth();
-        return daysOfMonth.isEmpty()
-                || daysOfMonth.get().stream()
-                        .anyMatch(range -> onDay(range, wall.getDayOfMonth(), last));
-    }
+  private boolean onDay(ZonedDateTime wall) {
+    int last = YearMonth.from(wall).lengthOfMonth();
+    return daysOfMonth.isEmpty()
+        || daysOfMonth.get().stream().anyMatch(range -> onDay(range, wall.getDayOfMonth(), last));
+  }
 
-    private static boolean onDay(Range range, int day, int last) {
-        int begin = range.begin() < 0 ? last + range.begin() + 1 : range.begin();
-        int end = range.end() < 0 ? last + range.end() + 1 : range.end();
-        return begin <= last && day >= begin && day <= Math.min(end, last);
-    }
+  private static boolean onDay(Range range, int day, int last) {
+    int begin = range.begin() < 0 ? last + range.begin() + 1 : range.begin();
+    int end = range.end() < 0 ? last + range.end() + 1 : range.end();
+    return begin <= last && day >= begin && day <= Math.min(end, last);
+  }
 }

@@ -10,34 +10,34 @@ import tocsin.replica.Versioned;
 /// @param <K> the keys
 /// @param <V> the values
 final class EntryEncoder<K, V> {
-    /// The initial capacity, enough for most entries.
-    private static final int EXPECTED = 640;
+  /// The initial capacity, enough for most entries.
+  private static final int EXPECTED = 640;
 
-    private static final int VERSION = 0;
+  private static final int VERSION = 0;
 
-    private final MapSchema<K, V> schema;
-    private final FieldWriter fields = new FieldWriter(VERSION, EXPECTED);
+  private final MapSchema<K, V> schema;
+  private final FieldWriter fields = new FieldWriter(VERSION, EXPECTED);
 
-    EntryEncoder(MapSchema<K, V> schema) {
-        this.schema = schema;
-    }
+  EntryEncoder(MapSchema<K, V> schema) {
+    this.schema = schema;
+  }
 
-    /// Encodes a key and returns its hash.
-    long begin(K key) {
-        fields.restart(VERSION);
-        schema.keys().write(key, fields);
-        return Entry.place(fields.array());
-    }
+  /// Encodes a key and returns its hash.
+  long begin(K key) {
+    fields.restart(VERSION);
+    schema.keys().write(key, fields);
+    return Entry.place(fields.array());
+  }
 
-    /// Encodes the value and returns the hash of the whole entry.
-    long finish(Versioned<V> entry) {
-        fields.fixed(entry.stamp().hlc()).text(entry.stamp().member());
-        schema.values().write(entry.value(), fields);
-        return Hash.of(fields.array(), 0, fields.length());
-    }
+  /// Encodes the value and returns the hash of the whole entry.
+  long finish(Versioned<V> entry) {
+    fields.fixed(entry.stamp().hlc()).text(entry.stamp().member());
+    schema.values().write(entry.value(), fields);
+    return Hash.of(fields.array(), 0, fields.length());
+  }
 
-    /// The whole entry, once it is finished.
-    byte[] bytes() {
-        return fields.bytes();
-    }
+  /// The whole entry, once it is finished.
+  byte[] bytes() {
+    return fields.bytes();
+  }
 }

@@ -1,8 +1,7 @@
 package tocsin.mesh;
 
-import tocsin.cluster.ClusterTiming;
-
 import java.time.Duration;
+import tocsin.cluster.ClusterTiming;
 
 /// The timing of map replication.
 ///
@@ -11,14 +10,11 @@ import java.time.Duration;
 /// @param repeatAfter the delay before an unacknowledged delta is retried
 /// @param confirmWithin how long a write waits for a peer
 public record MeshTiming(
-        Duration tick, int compareEvery, Duration repeatAfter, Duration confirmWithin) {
+    Duration tick, int compareEvery, Duration repeatAfter, Duration confirmWithin) {
 
-    /// For members in one data centre.
-    public static MeshTiming defaults() {
-        return new MeshTiming(
-                Duration.ofMillis(250),
-                20,
-                Duration.ofMillis(750),
-                ClusterTiming.DEFAULT.ackTimeout());
-    }
+  /// For members in one data centre.
+  public static MeshTiming defaults() {
+    return new MeshTiming(
+        Duration.ofMillis(250), 20, Duration.ofMillis(750), ClusterTiming.DEFAULT.ackTimeout());
+  }
 }

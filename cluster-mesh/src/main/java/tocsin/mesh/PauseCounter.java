@@ -7,21 +7,21 @@ import tocsin.loop.PauseDetector;
 /// any map shows that the loop runs, so a timer that waits behind others is not taken for a pause.
 /// Confined to that loop.
 final class PauseCounter {
-    private final PauseDetector heartbeat;
-    private long ended;
+  private final PauseDetector heartbeat;
+  private long ended;
 
-    PauseCounter(EventLoop loop) {
-        heartbeat = new PauseDetector(loop);
-    }
+  PauseCounter(EventLoop loop) {
+    heartbeat = new PauseDetector(loop);
+  }
 
-    /// Records that the loop runs.
-    void beat() {
-        ended = count();
-        heartbeat.beat();
-    }
+  /// Records that the loop runs.
+  void beat() {
+    ended = count();
+    heartbeat.beat();
+  }
 
-    /// The number of pauses, including one that no beat has followed yet.
-    long count() {
-        return heartbeat.isMissed() ? ended + 1 : ended;
-    }
+  /// The number of pauses, including one that no beat has followed yet.
+  long count() {
+    return heartbeat.isMissed() ? ended + 1 : ended;
+  }
 }

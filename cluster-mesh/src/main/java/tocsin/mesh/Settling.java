@@ -11,20 +11,20 @@ import java.time.Duration;
 /// @param missingAfter how long to wait for such peers
 /// @param limit the overall timeout
 public record Settling(Duration missingAfter, Duration limit) {
-    /// Whether the wait is over.
-    ///
-    /// @param passed the time since this member joined
-    /// @param named the number of configured peers
-    /// @param reachable the number of live peers
-    /// @param inSync whether this member is in sync with all of them
-    public boolean isOver(Duration passed, int named, int reachable, boolean inSync) {
-        if (passed.compareTo(limit) >= 0) {
-            return true;
-        }
-        boolean missing = reachable == 0 || reachable < named;
-        if (missing && passed.compareTo(missingAfter) < 0) {
-            return false;
-        }
-        return reachable == 0 || inSync;
+  /// Whether the wait is over.
+  ///
+  /// @param passed the time since this member joined
+  /// @param named the number of configured peers
+  /// @param reachable the number of live peers
+  /// @param inSync whether this member is in sync with all of them
+  public boolean isOver(Duration passed, int named, int reachable, boolean inSync) {
+    if (passed.compareTo(limit) >= 0) {
+      return true;
     }
+    boolean missing = reachable == 0 || reachable < named;
+    if (missing && passed.compareTo(missingAfter) < 0) {
+      return false;
+    }
+    return reachable == 0 || inSync;
+  }
 }

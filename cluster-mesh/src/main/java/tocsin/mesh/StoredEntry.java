@@ -8,55 +8,55 @@ import tocsin.replica.Versioned;
 /// @param <K> the key
 /// @param <V> the value
 final class StoredEntry<K, V> implements DigestTree.Item {
-    private final K key;
-    private final V value;
-    private final String member;
-    private final long hlc;
-    private final long place;
-    private final long hash;
-    private int row;
+  private final K key;
+  private final V value;
+  private final String member;
+  private final long hlc;
+  private final long place;
+  private final long hash;
+  private int row;
 
-    StoredEntry(K key, Versioned<V> entry, long place, long hash) {
-        this.key = key;
-        this.value = entry.value();
-        this.member = entry.stamp().member();
-        this.hlc = entry.stamp().hlc();
-        this.place = place;
-        this.hash = hash;
-    }
+  StoredEntry(K key, Versioned<V> entry, long place, long hash) {
+    this.key = key;
+    this.value = entry.value();
+    this.member = entry.stamp().member();
+    this.hlc = entry.stamp().hlc();
+    this.place = place;
+    this.hash = hash;
+  }
 
-    K key() {
-        return key;
-    }
+  K key() {
+    return key;
+  }
 
-    V value() {
-        return value;
-    }
+  V value() {
+    return value;
+  }
 
-    long hlc() {
-        return hlc;
-    }
+  long hlc() {
+    return hlc;
+  }
 
-    Versioned<V> entry() {
-        return new Versioned<>(value, new Stamp(hlc, member));
-    }
+  Versioned<V> entry() {
+    return new Versioned<>(value, new Stamp(hlc, member));
+  }
 
-    @Override
-    public long place() {
-        return place;
-    }
+  @Override
+  public long place() {
+    return place;
+  }
 
-    @Override
-    public long hash() {
-        return hash;
-    }
+  @Override
+  public long hash() {
+    return hash;
+  }
 
-    /// The entry's row in [Contents].
-    int row() {
-        return row;
-    }
+  /// The entry's row in [Contents].
+  int row() {
+    return row;
+  }
 
-    void row(int now) {
-        row = now;
-    }
+  void row(int now) {
+    row = now;
+  }
 }

@@ -12,25 +12,25 @@ import java.util.Set;
 /// @param checksum covers the included files and the variables; empty if there are none
 /// @param fileUses each template pattern, secret file and TLS file, with the name of its field
 public record ConfigSources(
-        Set<String> includes,
-        List<Path> files,
-        Set<String> references,
-        String checksum,
-        Set<String> fileUses) {
-    /// The sources of a self-contained file.
-    public static final ConfigSources NONE = new ConfigSources(Set.of(), List.of(), Set.of(), "");
+    Set<String> includes,
+    List<Path> files,
+    Set<String> references,
+    String checksum,
+    Set<String> fileUses) {
+  /// The sources of a self-contained file.
+  public static final ConfigSources NONE = new ConfigSources(Set.of(), List.of(), Set.of(), "");
 
-    /// Copies the collections.
-    public ConfigSources {
-        includes = Set.copyOf(includes);
-        files = List.copyOf(files);
-        references = Set.copyOf(references);
-        fileUses = Set.copyOf(fileUses);
-    }
+  /// Copies the collections.
+  public ConfigSources {
+    includes = Set.copyOf(includes);
+    files = List.copyOf(files);
+    references = Set.copyOf(references);
+    fileUses = Set.copyOf(fileUses);
+  }
 
-    /// The sources of a configuration whose fields name no files.
-    public ConfigSources(
-            Set<String> includes, List<Path> files, Set<String> references, String checksum) {
-        this(includes, files, references, checksum, Set.of());
-    }
+  /// The sources of a configuration whose fields name no files.
+  public ConfigSources(
+      Set<String> includes, List<Path> files, Set<String> references, String checksum) {
+    this(includes, files, references, checksum, Set.of());
+  }
 }

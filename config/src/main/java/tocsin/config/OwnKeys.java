@@ -1,45 +1,42 @@
 package tocsin.config;
 
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-
 /// Finds the keys of `alertmanager.yml` that only Tocsin has, and for which Alertmanager refuses
 /// the file.
 public final class OwnKeys {
-    /// Alertmanager reads these, although it never prints them.
-    private static final Set<String> OLDER_NAMES = Set.of("bearer_token", "bearer_token_file");
+  /// Alertmanager reads these, although it never prints them.
+  private static final Set<String> OLDER_NAMES = Set.of("bearer_token", "bearer_token_file");
 
-    private OwnKeys() {}
+  private OwnKeys() {}
 
-    /// Their names in a valid configuration, sorted.
-    public static Set<String> in(String text) {
-        var found = new TreeSet<String>();
-        YamlReader.read("", text, new Problems()).ifPresent(top -> collect("config", top, found));
-        return found;
-    }
+  /// Their names in a valid configuration, sorted.
+  public static Set<String> in(String text) {
+    var found = new TreeSet<String>();
+    YamlReader.read("", text, new Problems()).ifPresent(top -> collect("config", top, found));
+    return found;
+  }
 
-    private static void collect(String shape, YamlNode node, Set<String> found) {
-        if (node instanceof YamlNode.Sequence sequence) {
-            sequence.items().forEach(item -> collect(shape, item, found));
-        } else if (node instanceof YamlNode.Mapping mapping) {
-            for (String key : mapping.entries().keySet()) {
-                Optional<Shapes.Field> field =
-                        Shapes.of(shape).stream()
-                                .filter(each -> each.name().equals(key))
-                                .findFirst();
-                if (field.isEmpty() && !OLDER_NAMES.contains(key)) {
-                    found.add(key);
-                }
-                field.filter(each -> each.isBlock() || each.isBlocks())
-                        .ifPresent(block ->
-                                mapping.find(key)
-                                        .ifPresent(inner -> collect(block.shape(), inner, found)));
-            }
+  private static void collect(String shape, YamlNode node, Set<String> found) {
+    if (node instanceof YamlNode.Sequence sequence) {
+      sequence.items().forEach(item -> collect(shape, item, found));
+    } else if (node instanceof YamlNode.Mapping mapping) {
+      for (String key : mapping.entries().keySet()) {
+        Optional<Shapes.Field> field =
+            Shapes.of(shape).stream().filter(each -> each.name().equals(key)).findFirst();
+        if (field.isEmpty() && !OLDER_NAMES.contains(key)) {
+          found.add(key);
         }
+        field
+            .filter(each -> each.isBlock() || each.isBlocks())
+            .ifPresent(block ->
+                mapping.find(key).ifPresent(inner -> collect(block.shape(), inner, found)));
+      }
     }
+  }
 }

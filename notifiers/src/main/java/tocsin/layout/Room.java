@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 /// @param maxText the characters of one annotation
 /// @param fits draws a message, and says whether the provider would accept it
 public record Room(int maxAlerts, int maxLines, int maxText, Predicate<Message> fits) {
-    /// That of a chat, where a long message pushes the others out of sight.
-    public static Room ofChat(Predicate<Message> fits) {
-        return new Room(20, 100, 2_500, fits);
-    }
+  /// That of a chat, where a long message pushes the others out of sight.
+  public static Room ofChat(Predicate<Message> fits) {
+    return new Room(20, 100, 2_500, fits);
+  }
 }

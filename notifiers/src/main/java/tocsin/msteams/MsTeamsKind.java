@@ -8,34 +8,34 @@ import tocsin.yaml.Fields;
 
 /// `msteams_configs`.
 public final class MsTeamsKind implements IntegrationKind {
-    @Override
-    public String name() {
-        return "msteams";
-    }
+  @Override
+  public String name() {
+    return "msteams";
+  }
 
-    @Override
-    public boolean sendsResolved() {
-        return true;
-    }
+  @Override
+  public boolean sendsResolved() {
+    return true;
+  }
 
-    @Override
-    public Notifier read(Fields fields, Defaults defaults) {
-        var settings = new Settings(fields, defaults);
-        var connector =
-                new Connector(
-                        new TeamsWebhook(
-                                settings.sender(), settings.requiredSecretUrl("webhook_url")),
-                        settings.field("title", "msteams.default.title"),
-                        settings.field("summary", "msteams.default.summary"),
-                        settings.field("text", "msteams.default.text"),
-                        CardButtons.read(settings));
-        fields.problems()
-                .advise(
-                        fields.node(),
-                        "Microsoft has ended Office 365 connectors, so these messages may not"
-                                + " arrive. Create a workflow in Teams, and use its URL in"
-                                + " msteamsv2_configs");
-        settings.done("msteams");
-        return settings.build(connector);
-    }
+  @Override
+  public Notifier read(Fields fields, Defaults defaults) {
+    var settings = new Settings(fields, defaults);
+    var connector =
+        new Connector(
+            new TeamsWebhook(settings.sender(), settings.requiredSecretUrl("webhook_url")),
+            settings.field("title", "msteams.default.title"),
+            settings.field("summary", "msteams.default.summary"),
+            settings.field("text", "msteams.default.text"),
+            CardButtons.read(settings));
+    fields
+        .problems()
+        .advise(
+            fields.node(),
+            "Microsoft has ended Office 365 connectors, so these messages may not"
+                + " arrive. Create a workflow in Teams, and use its URL in"
+                + " msteamsv2_configs");
+    settings.done("msteams");
+    return settings.build(connector);
+  }
 }

@@ -1,5 +1,6 @@
 package tocsin.notifier;
 
+import java.util.List;
 import tocsin.discord.DiscordKind;
 import tocsin.email.EmailKind;
 import tocsin.googlechat.GoogleChatKind;
@@ -22,33 +23,31 @@ import tocsin.webex.WebexKind;
 import tocsin.webhook.WebhookKind;
 import tocsin.wechat.WeChatKind;
 
-import java.util.List;
-
 /// Every kind of integration, in upstream's order, and then Tocsin's own.
 public final class Integrations {
-    /// All integration types.
-    public static final List<IntegrationKind> KINDS =
-            List.of(
-                    new WebhookKind(),
-                    new EmailKind(),
-                    new PagerDutyKind(),
-                    new OpsgenieKind(),
-                    new WeChatKind(),
-                    new SlackKind(),
-                    new VictorOpsKind(),
-                    new PushoverKind(),
-                    new SnsKind(),
-                    new TelegramKind(),
-                    new DiscordKind(),
-                    new WebexKind(),
-                    new MsTeamsKind(),
-                    new MsTeamsV2Kind(),
-                    new JiraKind(),
-                    new IncidentIoKind(),
-                    new RocketChatKind(),
-                    new MattermostKind(),
-                    new TwilioKind(),
-                    new GoogleChatKind());
+  /// All integration types.
+  public static final List<IntegrationKind> KINDS =
+      List.of(
+          new WebhookKind(),
+          new EmailKind(),
+          new PagerDutyKind(),
+          new OpsgenieKind(),
+          new WeChatKind(),
+          new SlackKind(),
+          new VictorOpsKind(),
+          new PushoverKind(),
+          new SnsKind(),
+          new TelegramKind(),
+          new DiscordKind(),
+          new WebexKind(),
+          new MsTeamsKind(),
+          new MsTeamsV2Kind(),
+          new JiraKind(),
+          new IncidentIoKind(),
+          new RocketChatKind(),
+          new MattermostKind(),
+          new TwilioKind(),
+          new GoogleChatKind());
 
-    private Integrations() {}
+  private Integrations() {}
 }

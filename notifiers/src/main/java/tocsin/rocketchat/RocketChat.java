@@ -1,7 +1,12 @@
 package tocsin.rocketchat;
 
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
@@ -25,130 +30,122 @@ import tocsin.notify.SendResult.Delivered;
 import tocsin.notify.SendResult.FailureReason;
 import tocsin.notify.SendResult.Refused;
 
-import java.io.IOException;
-import java.net.URI;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-
 /// Posts a message with one attachment to Rocket.Chat.
 record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, MessageTemplates texts)
-        implements Previewable {
-    private static final int TITLE_RUNES = 1024;
-    private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
+    implements Previewable {
+  private static final int TITLE_RUNES = 1024;
+  private static final TextLimit TEXT = new TextLimit(100_000, Unit.JSON_BYTES);
 
-    /// The server's default for the longest message.
-    private static final TextLimit MESSAGE = new TextLimit(5_000, Unit.UTF16);
+  /// The server's default for the longest message.
+  private static final TextLimit MESSAGE = new TextLimit(5_000, Unit.UTF16);
 
-    /// The templates of the destination and the message.
-    record MessageTemplates(
-            String channel,
-            String messageText,
-            MessageField emoji,
-            MessageField iconUrl,
-            MessageField title,
-            MessageField titleLink,
-            MessageField text,
-            String imageUrl,
-            String thumbUrl,
-            MessageField color,
-            List<Field> fields,
-            List<Action> actions) {
-        /// Copies the lists.
-        MessageTemplates {
-            fields = List.copyOf(fields);
-            actions = List.copyOf(actions);
-        }
+  /// The templates of the destination and the message.
+  record MessageTemplates(
+      String channel,
+      String messageText,
+      MessageField emoji,
+      MessageField iconUrl,
+      MessageField title,
+      MessageField titleLink,
+      MessageField text,
+      String imageUrl,
+      String thumbUrl,
+      MessageField color,
+      List<Field> fields,
+      List<Action> actions) {
+    /// Copies the lists.
+    MessageTemplates {
+      fields = List.copyOf(fields);
+      actions = List.copyOf(actions);
     }
+  }
 
-    /// A field of the attachment.
-    record Field(boolean isShort, String title, String value) {}
+  /// A field of the attachment.
+  record Field(boolean isShort, String title, String value) {}
 
-    /// A button.
-    record Action(String text, String url, String message) {}
+  /// A button.
+  record Action(String text, String url, String message) {}
 
-    @Override
-    public Preview preview(SendRequest request, Renderer render) {
-        String body = render.text(texts.text());
-        return Preview.of(
-                render.title(texts.title(), body),
-                (render.text(texts.messageText()) + "\n" + body).strip());
+  @Override
+  public Preview preview(SendRequest request, Renderer render) {
+    String body = render.text(texts.text());
+    return Preview.of(
+        render.title(texts.title(), body),
+        (render.text(texts.messageText()) + "\n" + body).strip());
+  }
+
+  @Override
+  public SendResult send(SendRequest request, Renderer plain)
+      throws WordingException, IOException, InterruptedException {
+    Renderer render = plain.escaping(Markup.CHAT, "__subject");
+    String channel = render.exact(texts.channel()).strip();
+    byte[] body =
+        new JsonObject()
+            .some("channel", channel)
+            .some("text", render.fit(render.text(texts.messageText()), MESSAGE))
+            .some("emoji", render.text(texts.emoji()))
+            .some("avatar", render.text(texts.iconUrl()))
+            .with("attachments", List.of(attachment(render)))
+            .bytes();
+    var headers =
+        Map.of(
+            "Content-Type", "application/json",
+            "X-Auth-Token", token.reveal(),
+            "X-User-Id", tokenId.reveal());
+    URI url = Urls.below(api, "api/v1/chat.postMessage");
+    String before = "channel \"" + channel + "\": ";
+    return classify(before, sender.send(new Request("POST", url, body, headers, Duration.ZERO)));
+  }
+
+  private Map<String, @Nullable Object> attachment(Renderer render) {
+    var fields = new ArrayList<Object>();
+    for (Field field : texts.fields()) {
+      fields.add(
+          new JsonObject()
+              .with("short", field.isShort())
+              .with("title", render.text(field.title()))
+              .with("value", render.text(field.value()))
+              .map());
     }
-
-    @Override
-    public SendResult send(SendRequest request, Renderer plain)
-            throws WordingException, IOException, InterruptedException {
-        Renderer render = plain.escaping(Markup.CHAT, "__subject");
-        String channel = render.exact(texts.channel()).strip();
-        byte[] body =
-                new JsonObject()
-                        .some("channel", channel)
-                        .some("text", render.fit(render.text(texts.messageText()), MESSAGE))
-                        .some("emoji", render.text(texts.emoji()))
-                        .some("avatar", render.text(texts.iconUrl()))
-                        .with("attachments", List.of(attachment(render)))
-                        .bytes();
-        var headers =
-                Map.of(
-                        "Content-Type", "application/json",
-                        "X-Auth-Token", token.reveal(),
-                        "X-User-Id", tokenId.reveal());
-        URI url = Urls.below(api, "api/v1/chat.postMessage");
-        String before = "channel \"" + channel + "\": ";
-        return classify(
-                before, sender.send(new Request("POST", url, body, headers, Duration.ZERO)));
+    var actions = new ArrayList<Object>();
+    for (Action action : texts.actions()) {
+      actions.add(
+          new JsonObject()
+              .with("type", "button")
+              .with("text", render.text(action.text()))
+              .with("url", render.text(action.url()))
+              .with("is_webview", false)
+              .with("msg", render.text(action.message()))
+              .with("msg_in_chat_window", false)
+              .map());
     }
+    String text = render.fit(render.text(texts.text()), TEXT);
+    String title =
+        fields.isEmpty() ? render.title(texts.title(), text) : render.text(texts.title());
+    return new JsonObject()
+        .some("title", Cut.toRunes(title, TITLE_RUNES))
+        .some("title_link", render.text(texts.titleLink()))
+        .some("text", text)
+        .some("image_url", render.text(texts.imageUrl()))
+        .some("thumb_url", render.text(texts.thumbUrl()))
+        .some("color", render.text(texts.color()))
+        .some("fields", fields)
+        .some("actions", actions)
+        .map();
+  }
 
-    private Map<String, @Nullable Object> attachment(Renderer render) {
-        var fields = new ArrayList<Object>();
-        for (Field field : texts.fields()) {
-            fields.add(
-                    new JsonObject()
-                            .with("short", field.isShort())
-                            .with("title", render.text(field.title()))
-                            .with("value", render.text(field.value()))
-                            .map());
-        }
-        var actions = new ArrayList<Object>();
-        for (Action action : texts.actions()) {
-            actions.add(
-                    new JsonObject()
-                            .with("type", "button")
-                            .with("text", render.text(action.text()))
-                            .with("url", render.text(action.url()))
-                            .with("is_webview", false)
-                            .with("msg", render.text(action.message()))
-                            .with("msg_in_chat_window", false)
-                            .map());
-        }
-        String text = render.fit(render.text(texts.text()), TEXT);
-        String title =
-                fields.isEmpty() ? render.title(texts.title(), text) : render.text(texts.title());
-        return new JsonObject()
-                .some("title", Cut.toRunes(title, TITLE_RUNES))
-                .some("title_link", render.text(texts.titleLink()))
-                .some("text", text)
-                .some("image_url", render.text(texts.imageUrl()))
-                .some("thumb_url", render.text(texts.thumbUrl()))
-                .some("color", render.text(texts.color()))
-                .some("fields", fields)
-                .some("actions", actions)
-                .map();
+  private static SendResult classify(String before, HttpResponse response) throws IOException {
+    if (!response.isSuccess()) {
+      return SendResults.judge(response, response.body(), before);
     }
-
-    private static SendResult classify(String before, HttpResponse response) throws IOException {
-        if (!response.isSuccess()) {
-            return SendResults.judge(response, response.body(), before);
-        }
-        Map<String, Object> reply = Json.object(response.text());
-        if (reply.isEmpty()) {
-            return SendResults.unreadable(before + "could not unmarshal JSON response");
-        }
-        return Boolean.TRUE.equals(reply.get("success"))
-                ? new Delivered(Map.of(), "success")
-                : new Refused(
-                        FailureReason.CLIENT_ERROR,
-                        before + "error response from Rocketchat: " + Json.text(reply, "error"));
+    Map<String, Object> reply = Json.object(response.text());
+    if (reply.isEmpty()) {
+      return SendResults.unreadable(before + "could not unmarshal JSON response");
     }
+    return Boolean.TRUE.equals(reply.get("success"))
+        ? new Delivered(Map.of(), "success")
+        : new Refused(
+            FailureReason.CLIENT_ERROR,
+            before + "error response from Rocketchat: " + Json.text(reply, "error"));
+  }
 }

@@ -1,8 +1,7 @@
 package tocsin.rules;
 
-import tocsin.labels.Labels;
-
 import java.time.Instant;
+import tocsin.labels.Labels;
 
 /// The start that another rule engine has for an alert that is pending here.
 ///
@@ -11,4 +10,4 @@ import java.time.Instant;
 /// @param pendingSince the start here; a later occurrence of the alert inherits nothing
 /// @param activeAt the earlier start that replaces it
 public record InheritedTimer(
-        String group, String rule, Labels alert, Instant pendingSince, Instant activeAt) {}
+    String group, String rule, Labels alert, Instant pendingSince, Instant activeAt) {}

@@ -1,9 +1,8 @@
 package tocsin.rules;
 
-import tocsin.labels.Labels;
-
 import java.time.Instant;
 import java.util.Optional;
+import tocsin.labels.Labels;
 
 /// The persistent state of one alert of a rule.
 ///
@@ -14,22 +13,22 @@ import java.util.Optional;
 /// @param evaluatedAt the evaluation that produced this state
 /// @param state empty for a tombstone, which keeps peers from reviving the alert
 public record RuleAlert(
-        Labels labels,
-        Labels result,
-        Labels annotations,
-        double value,
-        Optional<AlertState> state,
-        Optional<Instant> lastSentAt,
-        Instant evaluatedAt) {
+    Labels labels,
+    Labels result,
+    Labels annotations,
+    double value,
+    Optional<AlertState> state,
+    Optional<Instant> lastSentAt,
+    Instant evaluatedAt) {
 
-    /// An alert that has the labels of its result.
-    public RuleAlert(
-            Labels labels,
-            Labels annotations,
-            double value,
-            Optional<AlertState> state,
-            Optional<Instant> lastSentAt,
-            Instant evaluatedAt) {
-        this(labels, labels, annotations, value, state, lastSentAt, evaluatedAt);
-    }
+  /// An alert that has the labels of its result.
+  public RuleAlert(
+      Labels labels,
+      Labels annotations,
+      double value,
+      Optional<AlertState> state,
+      Optional<Instant> lastSentAt,
+      Instant evaluatedAt) {
+    this(labels, labels, annotations, value, state, lastSentAt, evaluatedAt);
+  }
 }

@@ -11,14 +11,14 @@ import java.util.List;
 /// @param outdatedGroups keys of the local groups whose current definition it lacks
 
 public record RuleMemberView(
-        String name,
-        String rulesHash,
-        String routingHash,
-        long completeSince,
-        int ownedGroups,
-        List<String> outdatedGroups) {
-    /// Copies the list.
-    public RuleMemberView {
-        outdatedGroups = List.copyOf(outdatedGroups);
-    }
+    String name,
+    String rulesHash,
+    String routingHash,
+    long completeSince,
+    int ownedGroups,
+    List<String> outdatedGroups) {
+  /// Copies the list.
+  public RuleMemberView {
+    outdatedGroups = List.copyOf(outdatedGroups);
+  }
 }

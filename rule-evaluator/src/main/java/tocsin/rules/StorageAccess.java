@@ -9,12 +9,12 @@ import java.util.function.Supplier;
 /// @param check tries it without changing the storage, and returns the error, if any. It blocks,
 ///   and may be called from any thread
 public record StorageAccess(
-        RuleGroupSpec group, Kind kind, boolean isSuspect, Supplier<Optional<String>> check) {
-    /// What the group does.
-    public enum Kind {
-        /// It runs its queries there.
-        QUERY,
-        /// It writes its results there.
-        WRITE
-    }
+    RuleGroupSpec group, Kind kind, boolean isSuspect, Supplier<Optional<String>> check) {
+  /// What the group does.
+  public enum Kind {
+    /// It runs its queries there.
+    QUERY,
+    /// It writes its results there.
+    WRITE
+  }
 }

@@ -1,20 +1,19 @@
 package tocsin.rules;
 
+import java.time.Instant;
+import java.util.function.Supplier;
 import tocsin.replica.Versioned;
 import tocsin.rules.replicated.LagStart;
 import tocsin.rules.replicated.LagStartSchema;
 import tocsin.testkit.Draw;
 
-import java.time.Instant;
-import java.util.function.Supplier;
-
 class LagStartSchemaTest extends SchemaProperties<String, LagStart> {
-    LagStartSchemaTest() {
-        super(new LagStartSchema(), draw -> new Versioned<>(start(draw), stamp(draw)));
-    }
+  LagStartSchemaTest() {
+    super(new LagStartSchema(), draw -> new Versioned<>(start(draw), stamp(draw)));
+  }
 
-    private static LagStart start(Draw draw) {
-        Supplier<Instant> time = () -> Instant.ofEpochMilli(draw.longBetween(0, 1L << 42));
-        return new LagStart(draw.optional(time), time.get());
-    }
+  private static LagStart start(Draw draw) {
+    Supplier<Instant> time = () -> Instant.ofEpochMilli(draw.longBetween(0, 1L << 42));
+    return new LagStart(draw.optional(time), time.get());
+  }
 }

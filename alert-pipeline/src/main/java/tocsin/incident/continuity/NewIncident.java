@@ -1,8 +1,7 @@
 package tocsin.incident.continuity;
 
-import tocsin.alert.Alert;
-
 import java.time.Instant;
+import tocsin.alert.Alert;
 
 /// An alert that [Continuity] has found new.
 ///

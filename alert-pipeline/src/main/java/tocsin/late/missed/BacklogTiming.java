@@ -21,22 +21,22 @@ import java.time.Duration;
 /// @param expiry the lifetime of a version that no rule refreshes. Higher delays the resolution if
 ///   its entry is lost; lower resolves it during a takeover
 public record BacklogTiming(
-        Duration step,
-        Duration sourceWait,
-        Duration maxHold,
-        Duration failingTimeout,
-        Duration deliveryTimeout,
-        Duration takeover,
-        Duration stalled,
-        Duration expiry) {
-    public static final BacklogTiming DEFAULT =
-            new BacklogTiming(
-                    Duration.ofMillis(250),
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(30),
-                    Duration.ofSeconds(10),
-                    Duration.ofMinutes(1),
-                    Duration.ofSeconds(2),
-                    Duration.ofMinutes(2),
-                    Duration.ofMinutes(5));
+    Duration step,
+    Duration sourceWait,
+    Duration maxHold,
+    Duration failingTimeout,
+    Duration deliveryTimeout,
+    Duration takeover,
+    Duration stalled,
+    Duration expiry) {
+  public static final BacklogTiming DEFAULT =
+      new BacklogTiming(
+          Duration.ofMillis(250),
+          Duration.ofSeconds(5),
+          Duration.ofSeconds(30),
+          Duration.ofSeconds(10),
+          Duration.ofMinutes(1),
+          Duration.ofSeconds(2),
+          Duration.ofMinutes(2),
+          Duration.ofMinutes(5));
 }

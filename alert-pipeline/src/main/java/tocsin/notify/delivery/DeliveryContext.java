@@ -1,48 +1,47 @@
 package tocsin.notify.delivery;
 
+import java.time.Duration;
 import tocsin.cluster.ClusterTiming;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
 import tocsin.outbox.DeliveryPolicy;
 
-import java.time.Duration;
-
 /// What [DeliveryMachine] may read besides its state. No method changes the delivery.
 public interface DeliveryContext {
-    /// What should be sent now.
-    Plan plan();
+  /// What should be sent now.
+  Plan plan();
 
-    /// A snapshot of the cluster.
-    PeerWaitPolicy peers();
+  /// A snapshot of the cluster.
+  PeerWaitPolicy peers();
 
-    /// The cluster's timeouts.
-    ClusterTiming timing();
+  /// The cluster's timeouts.
+  ClusterTiming timing();
 
-    /// The receiver's delivery policy.
-    DeliveryPolicy policy();
+  /// The receiver's delivery policy.
+  DeliveryPolicy policy();
 
-    /// Whether the integration receives resolved alerts.
-    boolean sendResolved();
+  /// Whether the integration receives resolved alerts.
+  boolean sendResolved();
 
-    /// Whether the integration opens incidents, which a resolution closes.
-    default boolean closesIncidents() {
-        return false;
-    }
+  /// Whether the integration opens incidents, which a resolution closes.
+  default boolean closesIncidents() {
+    return false;
+  }
 
-    /// The remaining `Retry-After` of the notification's templated target, or zero.
-    Duration targetPause(Plan.Send plan);
+  /// The remaining `Retry-After` of the notification's templated target, or zero.
+  Duration targetPause(Plan.Send plan);
 
-    /// Whether the destination's backlog of resolved groups is over its limit.
-    boolean isBacklogFull();
+  /// Whether the destination's backlog of resolved groups is over its limit.
+  boolean isBacklogFull();
 
-    /// Whether the outbox entry names firing alerts that `sent` lacks, or some recipients still
-    /// lack it.
-    boolean hasMoreThan(Selection sent);
+  /// Whether the outbox entry names firing alerts that `sent` lacks, or some recipients still lack
+  /// it.
+  boolean hasMoreThan(Selection sent);
 
-    /// Whether the member is shutting down.
-    boolean isShuttingDown();
+  /// Whether the member is shutting down.
+  boolean isShuttingDown();
 
-    /// A random number from 0 to 1.
-    double jitter();
+  /// A random number from 0 to 1.
+  double jitter();
 }

@@ -1,61 +1,58 @@
 package tocsin.notify.plan;
 
-import tocsin.alert.Alert;
-import tocsin.incident.Acknowledgement;
-import tocsin.labels.Fingerprint;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import tocsin.alert.Alert;
+import tocsin.incident.Acknowledgement;
+import tocsin.labels.Fingerprint;
 
 /// Decides whether one integration should be notified of a group, and of which alerts. Planning
 /// changes no state, so it is repeated before every attempt, and a retry has the newest alerts.
 public final class Planner {
-    private Planner() {}
+  private Planner() {}
 
-    /// Selects the alerts that are not muted, and compares them with the last notification. The
-    /// result is a skip if nothing has changed and no repeat is due, or if an operator has stopped
-    /// it.
-    ///
-    /// @param muteAction what the integration gets for a notified alert that has been muted since
-    /// @param droppedAt gives the time at which an operator dropped a notification with these
-    ///   contents from the outbox
-    /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
-    public static Plan plan(
-            PlanInput input,
-            MuteAction muteAction,
-            Function<Selection, Optional<Instant>> droppedAt,
-            Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
-        Selection selection = AlertSelector.select(input, muteAction);
-        if (selection.alerts().isEmpty()) {
-            return new Plan.Skip(selection, new SkipReason.NoAlerts());
-        }
-        Optional<Instant> dropped = droppedAt.apply(selection);
-        if (dropped.isPresent()) {
-            return new Plan.Skip(selection, new SkipReason.Dropped(dropped.get()));
-        }
-        // A pager has one incident for the group, which must stay open while a muted alert fires.
-        Set<Fingerprint> keepOpen = selection.omitted().keepOpen();
-        if (input.closesIncidents() && selection.firing().isEmpty() && !keepOpen.isEmpty()) {
-            return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
-        }
-        var log =
-                new Deduplication(
-                        input.last(), input.open(), input.sendResolved(), input.repeatBefore());
-        Optional<SendReason> reason = log.sendReason(selection.firing(), selection.resolved());
-        if (reason.isEmpty()) {
-            return new Plan.Skip(selection, log.skipReason(selection.firing()));
-        }
-        // An acknowledgement stops repeats, but not news.
-        if (reason.get() == SendReason.REPEAT) {
-            Optional<Acknowledgement> acknowledged =
-                    acknowledgement.apply(selection.firingAlerts());
-            if (acknowledged.isPresent()) {
-                return new Plan.Skip(selection, new SkipReason.Acknowledged(acknowledged.get()));
-            }
-        }
-        return new Plan.Send(selection, reason.get());
+  /// Selects the alerts that are not muted, and compares them with the last notification. The
+  /// result is a skip if nothing has changed and no repeat is due, or if an operator has stopped
+  /// it.
+  ///
+  /// @param muteAction what the integration gets for a notified alert that has been muted since
+  /// @param droppedAt gives the time at which an operator dropped a notification with these
+  ///   contents from the outbox
+  /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
+  public static Plan plan(
+      PlanInput input,
+      MuteAction muteAction,
+      Function<Selection, Optional<Instant>> droppedAt,
+      Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
+    Selection selection = AlertSelector.select(input, muteAction);
+    if (selection.alerts().isEmpty()) {
+      return new Plan.Skip(selection, new SkipReason.NoAlerts());
     }
+    Optional<Instant> dropped = droppedAt.apply(selection);
+    if (dropped.isPresent()) {
+      return new Plan.Skip(selection, new SkipReason.Dropped(dropped.get()));
+    }
+    // A pager has one incident for the group, which must stay open while a muted alert fires.
+    Set<Fingerprint> keepOpen = selection.omitted().keepOpen();
+    if (input.closesIncidents() && selection.firing().isEmpty() && !keepOpen.isEmpty()) {
+      return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
+    }
+    var log =
+        new Deduplication(input.last(), input.open(), input.sendResolved(), input.repeatBefore());
+    Optional<SendReason> reason = log.sendReason(selection.firing(), selection.resolved());
+    if (reason.isEmpty()) {
+      return new Plan.Skip(selection, log.skipReason(selection.firing()));
+    }
+    // An acknowledgement stops repeats, but not news.
+    if (reason.get() == SendReason.REPEAT) {
+      Optional<Acknowledgement> acknowledged = acknowledgement.apply(selection.firingAlerts());
+      if (acknowledged.isPresent()) {
+        return new Plan.Skip(selection, new SkipReason.Acknowledged(acknowledged.get()));
+      }
+    }
+    return new Plan.Send(selection, reason.get());
+  }
 }

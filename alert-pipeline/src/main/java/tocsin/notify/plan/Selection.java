@@ -1,11 +1,10 @@
 package tocsin.notify.plan;
 
-import tocsin.alert.Alert;
-import tocsin.labels.Fingerprint;
-
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import tocsin.alert.Alert;
+import tocsin.labels.Fingerprint;
 
 /// The contents of a possible notification.
 ///
@@ -17,45 +16,43 @@ import java.util.Set;
 /// @param omitted alerts that are left out
 /// @param despite what mutes the resolved alerts that are included to close an incident
 public record Selection(
-        List<Alert> alerts,
-        Set<Fingerprint> firing,
-        Set<Fingerprint> resolved,
-        Set<Fingerprint> unsent,
-        List<Alert> late,
-        int overflow,
-        Omitted omitted,
-        Set<String> despite,
-        Instant at) {
-    /// No alerts.
-    public static final Selection EMPTY =
-            new Selection(
-                    List.of(),
-                    Set.of(),
-                    Set.of(),
-                    Set.of(),
-                    List.of(),
-                    0,
-                    new Omitted(Set.of(), Set.of(), Set.of()),
-                    Set.of(),
-                    Instant.EPOCH);
+    List<Alert> alerts,
+    Set<Fingerprint> firing,
+    Set<Fingerprint> resolved,
+    Set<Fingerprint> unsent,
+    List<Alert> late,
+    int overflow,
+    Omitted omitted,
+    Set<String> despite,
+    Instant at) {
+  /// No alerts.
+  public static final Selection EMPTY =
+      new Selection(
+          List.of(),
+          Set.of(),
+          Set.of(),
+          Set.of(),
+          List.of(),
+          0,
+          new Omitted(Set.of(), Set.of(), Set.of()),
+          Set.of(),
+          Instant.EPOCH);
 
-    /// Alerts that a notification leaves out, but that matter to the notification log.
-    ///
-    /// @param stillNotified firing alerts outside the pending flushes that remain notified
-    /// @param keepOpen firing alerts that still need their resolution, and keep an incident open
-    /// @param mutedResolved notified alerts whose resolution is muted
-    public record Omitted(
-            Set<Fingerprint> stillNotified,
-            Set<Fingerprint> keepOpen,
-            Set<Fingerprint> mutedResolved) {}
+  /// Alerts that a notification leaves out, but that matter to the notification log.
+  ///
+  /// @param stillNotified firing alerts outside the pending flushes that remain notified
+  /// @param keepOpen firing alerts that still need their resolution, and keep an incident open
+  /// @param mutedResolved notified alerts whose resolution is muted
+  public record Omitted(
+      Set<Fingerprint> stillNotified, Set<Fingerprint> keepOpen, Set<Fingerprint> mutedResolved) {}
 
-    /// The alerts that are presented as firing.
-    public List<Alert> firingAlerts() {
-        return alerts.stream().filter(alert -> !alert.isResolved(at)).toList();
-    }
+  /// The alerts that are presented as firing.
+  public List<Alert> firingAlerts() {
+    return alerts.stream().filter(alert -> !alert.isResolved(at)).toList();
+  }
 
-    /// Whether every alert has in fact resolved.
-    public boolean isAllResolved() {
-        return firing.size() == late.size();
-    }
+  /// Whether every alert has in fact resolved.
+  public boolean isAllResolved() {
+    return firing.size() == late.size();
+  }
 }

@@ -2,8 +2,9 @@ package tocsin.late.hold;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
-
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
@@ -12,25 +13,22 @@ import tocsin.memory.MemoryUse;
 import tocsin.testkit.HomeReplication;
 import tocsin.testkit.SimLoop;
 
-import java.time.Instant;
-import java.util.List;
-
 final class HoldsTest {
-    @Test
-    void aHoldIsChargedOnceForWhatItKeeps() {
-        var loop = new SimLoop();
-        MemoryPool memory = MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
-        var map = new HomeReplication("a").open(new HoldSchema(), loop);
-        var holds = new Holds(map, loop::now, _ -> true, memory);
-        Instant now = loop.now();
-        var ended = new Alert(Labels.of("alertname", "A"), Labels.EMPTY, now, now, now, "", false);
+  @Test
+  void aHoldIsChargedOnceForWhatItKeeps() {
+    var loop = new SimLoop();
+    MemoryPool memory = MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
+    var map = new HomeReplication("a").open(new HoldSchema(), loop);
+    var holds = new Holds(map, loop::now, _ -> true, memory);
+    Instant now = loop.now();
+    var ended = new Alert(Labels.of("alertname", "A"), Labels.EMPTY, now, now, now, "", false);
 
-        holds.hold(ended);
-        long plain = memory.used();
-        holds.correct(now.minusSeconds(60), now, List.of(ended));
-        long withGap = memory.used();
-        holds.correct(now, now, List.of(ended));
+    holds.hold(ended);
+    long plain = memory.used();
+    holds.correct(now.minusSeconds(60), now, List.of(ended));
+    long withGap = memory.used();
+    holds.correct(now, now, List.of(ended));
 
-        assertThat(plain).isPositive().isLessThan(withGap).isEqualTo(memory.used());
-    }
+    assertThat(plain).isPositive().isLessThan(withGap).isEqualTo(memory.used());
+  }
 }

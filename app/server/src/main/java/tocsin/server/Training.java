@@ -1,15 +1,5 @@
 package tocsin.server;
 
-import tocsin.server.cli.Cli;
-import tocsin.server.flags.CommandLineReader;
-import tocsin.server.flags.CommandLineReader.Request;
-import tocsin.server.lifecycle.Lifecycle;
-import tocsin.server.log.LogFormat;
-import tocsin.server.log.LogLevel;
-import tocsin.server.log.Logging;
-import tocsin.server.member.environment.StartException;
-import tocsin.server.wiring.Assembly;
-
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -27,76 +17,85 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
+import tocsin.server.cli.Cli;
+import tocsin.server.flags.CommandLineReader;
+import tocsin.server.flags.CommandLineReader.Request;
+import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.log.LogFormat;
+import tocsin.server.log.LogLevel;
+import tocsin.server.log.Logging;
+import tocsin.server.member.environment.StartException;
+import tocsin.server.wiring.Assembly;
 
 /// Training runs for the AOT caches. One starts a temporary member and exercises it, which halves
 /// the time of later starts and of their first queries, and lowers the cost of a first storm. The
 /// other runs the `check` subcommands.
 final class Training {
-    private static final List<String> PAGES =
-            List.of(
-                    "/-/ready",
-                    "/metrics",
-                    "/api/v2/status",
-                    "/api/v2/alerts",
-                    "/api/v2/alerts/groups",
-                    "/api/v2/silences",
-                    "/api/v2/receivers",
-                    "/api/v1/query?query=up",
-                    "/api/v1/rules",
-                    "/alerts",
-                    "/silences",
-                    "/rules",
-                    "/cluster",
-                    "/silences/new",
-                    "/status",
-                    "/receivers");
-    private static final String CONFIG = "route: {receiver: none}\nreceivers: [{name: none}]\n";
+  private static final List<String> PAGES =
+      List.of(
+          "/-/ready",
+          "/metrics",
+          "/api/v2/status",
+          "/api/v2/alerts",
+          "/api/v2/alerts/groups",
+          "/api/v2/silences",
+          "/api/v2/receivers",
+          "/api/v1/query?query=up",
+          "/api/v1/rules",
+          "/alerts",
+          "/silences",
+          "/rules",
+          "/cluster",
+          "/silences/new",
+          "/status",
+          "/receivers");
+  private static final String CONFIG = "route: {receiver: none}\nreceivers: [{name: none}]\n";
 
-    /// Enough notifications to profile delivery.
-    private static final int STORM_BATCHES = 40;
+  /// Enough notifications to profile delivery.
+  private static final int STORM_BATCHES = 40;
 
-    private static final Duration STORM_TIMEOUT = Duration.ofMinutes(3);
-    private static final Duration STORM_POLL = Duration.ofMillis(500);
+  private static final Duration STORM_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration STORM_POLL = Duration.ofMillis(500);
 
-    /// Enough to profile ingestion, because a storm leaves no time for warm-up.
-    private static final int BATCHES = 400;
+  /// Enough to profile ingestion, because a storm leaves no time for warm-up.
+  private static final int BATCHES = 400;
 
-    private static final int BATCH = 64;
+  private static final int BATCH = 64;
 
-    /// Each batch is posted as new alerts and as refreshes.
-    private static final int TWICE = 2;
+  /// Each batch is posted as new alerts and as refreshes.
+  private static final int TWICE = 2;
 
-    /// How often each query runs.
-    private static final int ROUNDS = 20;
+  /// How often each query runs.
+  private static final int ROUNDS = 20;
 
-    private Training() {}
+  private Training() {}
 
-    static int run(boolean checksOnly) {
-        Logging.configure(LogLevel.ERROR, LogFormat.LOGFMT);
-        try {
-            Path folder = Files.createTempDirectory("tocsin-training");
-            try {
-                if (checksOnly) {
-                    check(folder);
-                } else {
-                    serve(folder);
-                }
-            } finally {
-                delete(folder);
-            }
-            return 0;
-        } catch (IOException | StartException e) {
-            System.err.println("tocsin: training failed: " + e.getMessage());
-            return 1;
-        } catch (InterruptedException e) {
-            return 1;
+  static int run(boolean checksOnly) {
+    Logging.configure(LogLevel.ERROR, LogFormat.LOGFMT);
+    try {
+      Path folder = Files.createTempDirectory("tocsin-training");
+      try {
+        if (checksOnly) {
+          check(folder);
+        } else {
+          serve(folder);
         }
+      } finally {
+        delete(folder);
+      }
+      return 0;
+    } catch (IOException | StartException e) {
+      System.err.println("tocsin: training failed: " + e.getMessage());
+      return 1;
+    } catch (InterruptedException e) {
+      return 1;
     }
+  }
 
-    private static void check(Path folder) throws IOException {
-        var rules = new StringBuilder("groups:\n- name: training\n  interval: 1m\n  rules:\n");
-        for (int i = 0; i < TrainingQueries.ALL.size(); i++) {
-            rules.append(
+  private static void check(Path folder) throws IOException {
+    var rules = new StringBuilder("groups:\n- name: training\n  interval: 1m\n  rules:\n");
+    for (int i = 0; i < TrainingQueries.ALL.size(); i++) {
+      rules.append(
 """
   - {record: 'job:r%1$d', expr: '%2$s'}
   - alert: A%1$d
@@ -106,153 +105,151 @@ final class Training {
     labels: {severity: page}
     annotations: {summary: "{{ if $labels.job }}{{ $labels.job }}{{ end }} is at {{ $value | humanize }}"}
 """
-                            .formatted(i, TrainingQueries.ALL.get(i)));
-        }
-        Path ruleFile = Files.writeString(folder.resolve("rules.yml"), rules);
-        Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
-        if (Cli.runSilently("check", "rules", ruleFile.toString()) != 0
-                || Cli.runSilently("check-config", config.toString()) != 0) {
-            throw new IOException("a `check` subcommand failed");
-        }
+              .formatted(i, TrainingQueries.ALL.get(i)));
     }
-
-    private static void serve(Path folder)
-            throws IOException, StartException, InterruptedException {
-        Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
-        Request request =
-                CommandLineReader.read(
-                        "--config.file=" + config,
-                        "--storage.path=" + folder.resolve("data"),
-                        "--web.listen-address=127.0.0.1:0",
-                        "--cluster.listen-address=127.0.0.1:0",
-                        "--cluster.settle-timeout=0s");
-        if (!(request instanceof Request.Serve(var options))) {
-            throw new IllegalStateException("the training's flags were not accepted: " + request);
-        }
-        try (var lifecycle = new Lifecycle()) {
-            visit(Assembly.open(options, lifecycle).addresses().getFirst(), config);
-        }
+    Path ruleFile = Files.writeString(folder.resolve("rules.yml"), rules);
+    Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
+    if (Cli.runSilently("check", "rules", ruleFile.toString()) != 0
+        || Cli.runSilently("check-config", config.toString()) != 0) {
+      throw new IOException("a `check` subcommand failed");
     }
+  }
 
-    private static void visit(InetSocketAddress address, Path config)
-            throws IOException, InterruptedException {
-        String base = "http://127.0.0.1:" + address.getPort();
-        try (var client = HttpClient.newHttpClient()) {
-            post(client, base, "[{\"labels\":{\"alertname\":\"x\"}}]");
-            storm(client, base, config);
-            for (int i = 0; i < BATCHES; i++) {
-                post(client, base, batch(i / TWICE));
-            }
-            for (String page : PAGES) {
-                client.send(
-                        HttpRequest.newBuilder(URI.create(base + page)).build(),
-                        BodyHandlers.ofByteArray());
-            }
-            query(client, base);
-        }
-        // Loads the HTTP client, which subcommands and notifications both use.
-        if (Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + base) != 0) {
-            throw new IOException("`alert query` failed");
-        }
+  private static void serve(Path folder) throws IOException, StartException, InterruptedException {
+    Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
+    Request request =
+        CommandLineReader.read(
+            "--config.file=" + config,
+            "--storage.path=" + folder.resolve("data"),
+            "--web.listen-address=127.0.0.1:0",
+            "--cluster.listen-address=127.0.0.1:0",
+            "--cluster.settle-timeout=0s");
+    if (!(request instanceof Request.Serve(var options))) {
+      throw new IllegalStateException("the training's flags were not accepted: " + request);
     }
-
-    /// Notifies the member's own inbox of a group for each instance.
-    private static void storm(HttpClient client, String base, Path config)
-            throws IOException, InterruptedException {
-        Files.writeString(
-                config,
-                """
-                route:
-                  receiver: none
-                  routes: [{matchers: [severity=critical], receiver: inbox, group_by: [alertname, instance], group_wait: 1s}]
-                receivers: [{name: none}, {name: inbox, webhook_configs: [{url: '%s/api/tocsin/v1/inbox'}]}]
-                """
-                        .formatted(base));
-        ask(client, base + "/-/reload", "");
-        for (int i = 0; i < STORM_BATCHES; i++) {
-            post(client, base, batch(i).replace("warning", "critical"));
-        }
-        var metrics = HttpRequest.newBuilder(URI.create(base + "/metrics")).build();
-        String done =
-                "alertmanager_notification_latency_seconds_count{integration=\"webhook\"} "
-                        + STORM_BATCHES * BATCH;
-        Instant deadline = Instant.now().plus(STORM_TIMEOUT);
-        while (!client.send(metrics, BodyHandlers.ofString()).body().contains(done)) {
-            if (Instant.now().isAfter(deadline)) {
-                throw new IOException("the notifications were not sent within " + STORM_TIMEOUT);
-            }
-            Thread.sleep(STORM_POLL);
-        }
+    try (var lifecycle = new Lifecycle()) {
+      visit(Assembly.open(options, lifecycle).addresses().getFirst(), config);
     }
+  }
 
-    private static void query(HttpClient client, String base)
-            throws IOException, InterruptedException {
-        Instant now = Instant.now();
-        byte[] samples = TrainingQueries.samples(now.toEpochMilli());
+  private static void visit(InetSocketAddress address, Path config)
+      throws IOException, InterruptedException {
+    String base = "http://127.0.0.1:" + address.getPort();
+    try (var client = HttpClient.newHttpClient()) {
+      post(client, base, "[{\"labels\":{\"alertname\":\"x\"}}]");
+      storm(client, base, config);
+      for (int i = 0; i < BATCHES; i++) {
+        post(client, base, batch(i / TWICE));
+      }
+      for (String page : PAGES) {
         client.send(
-                HttpRequest.newBuilder(URI.create(base + "/api/v1/write"))
-                        .header("Content-Encoding", "snappy")
-                        .header("Content-Type", "application/x-protobuf")
-                        .POST(BodyPublishers.ofByteArray(samples))
-                        .build(),
-                BodyHandlers.ofByteArray());
-        long end = now.getEpochSecond();
-        for (int i = 0; i < ROUNDS; i++) {
-            for (String each : TrainingQueries.ALL) {
-                String form = "query=" + URLEncoder.encode(each, StandardCharsets.UTF_8);
-                ask(client, base + "/api/v1/query", form + "&time=" + end);
-                String range = "&start=" + (end - 600) + "&end=" + end + "&step=5";
-                ask(client, base + "/api/v1/query_range", form + range);
-            }
-        }
+            HttpRequest.newBuilder(URI.create(base + page)).build(), BodyHandlers.ofByteArray());
+      }
+      query(client, base);
     }
+    // Loads the HTTP client, which subcommands and notifications both use.
+    if (Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + base) != 0) {
+      throw new IOException("`alert query` failed");
+    }
+  }
 
-    private static void ask(HttpClient client, String address, String form)
-            throws IOException, InterruptedException {
-        var request =
-                HttpRequest.newBuilder(URI.create(address))
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .POST(BodyPublishers.ofString(form))
-                        .build();
-        var response = client.send(request, BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IOException(form + ": " + response.body());
-        }
+  /// Notifies the member's own inbox of a group for each instance.
+  private static void storm(HttpClient client, String base, Path config)
+      throws IOException, InterruptedException {
+    Files.writeString(
+        config,
+        """
+        route:
+          receiver: none
+          routes: [{matchers: [severity=critical], receiver: inbox, group_by: [alertname, instance], group_wait: 1s}]
+        receivers: [{name: none}, {name: inbox, webhook_configs: [{url: '%s/api/tocsin/v1/inbox'}]}]
+        """
+            .formatted(base));
+    ask(client, base + "/-/reload", "");
+    for (int i = 0; i < STORM_BATCHES; i++) {
+      post(client, base, batch(i).replace("warning", "critical"));
     }
+    var metrics = HttpRequest.newBuilder(URI.create(base + "/metrics")).build();
+    String done =
+        "alertmanager_notification_latency_seconds_count{integration=\"webhook\"} "
+            + STORM_BATCHES * BATCH;
+    Instant deadline = Instant.now().plus(STORM_TIMEOUT);
+    while (!client.send(metrics, BodyHandlers.ofString()).body().contains(done)) {
+      if (Instant.now().isAfter(deadline)) {
+        throw new IOException("the notifications were not sent within " + STORM_TIMEOUT);
+      }
+      Thread.sleep(STORM_POLL);
+    }
+  }
 
-    private static void post(HttpClient client, String base, String alerts)
-            throws IOException, InterruptedException {
-        client.send(
-                HttpRequest.newBuilder(URI.create(base + "/api/v2/alerts"))
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(alerts))
-                        .build(),
-                BodyHandlers.ofByteArray());
+  private static void query(HttpClient client, String base)
+      throws IOException, InterruptedException {
+    Instant now = Instant.now();
+    byte[] samples = TrainingQueries.samples(now.toEpochMilli());
+    client.send(
+        HttpRequest.newBuilder(URI.create(base + "/api/v1/write"))
+            .header("Content-Encoding", "snappy")
+            .header("Content-Type", "application/x-protobuf")
+            .POST(BodyPublishers.ofByteArray(samples))
+            .build(),
+        BodyHandlers.ofByteArray());
+    long end = now.getEpochSecond();
+    for (int i = 0; i < ROUNDS; i++) {
+      for (String each : TrainingQueries.ALL) {
+        String form = "query=" + URLEncoder.encode(each, StandardCharsets.UTF_8);
+        ask(client, base + "/api/v1/query", form + "&time=" + end);
+        String range = "&start=" + (end - 600) + "&end=" + end + "&step=5";
+        ask(client, base + "/api/v1/query_range", form + range);
+      }
     }
+  }
 
-    /// Alerts as Prometheus writes them.
-    private static String batch(int number) {
-        var alerts = new StringJoiner(",", "[", "]");
-        for (int i = 0; i < BATCH; i++) {
-            alerts.add(
-                    """
-                    {"annotations":{"summary":"Disk of node-%3$d is nearly full"},\
-                    "endsAt":"2100-01-01T00:00:00.000Z","startsAt":"2026-01-01T00:00:00.123Z",\
-                    "generatorURL":"http://prometheus:9090/graph?g0.expr=up+%%3D%%3D+0\\u0026g0.tab=1",\
-                    "labels":{"alertname":"Alert%2$d","instance":"node-%1$d-%3$d:9100","job":"node",\
-                    "severity":"warning"}}\
-                    """
-                            .formatted(number, i % TWICE, i));
-        }
-        return alerts.toString();
+  private static void ask(HttpClient client, String address, String form)
+      throws IOException, InterruptedException {
+    var request =
+        HttpRequest.newBuilder(URI.create(address))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(BodyPublishers.ofString(form))
+            .build();
+    var response = client.send(request, BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new IOException(form + ": " + response.body());
     }
+  }
 
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> paths = Files.walk(folder)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
+  private static void post(HttpClient client, String base, String alerts)
+      throws IOException, InterruptedException {
+    client.send(
+        HttpRequest.newBuilder(URI.create(base + "/api/v2/alerts"))
+            .version(HttpClient.Version.HTTP_1_1)
+            .header("Content-Type", "application/json")
+            .POST(BodyPublishers.ofString(alerts))
+            .build(),
+        BodyHandlers.ofByteArray());
+  }
+
+  /// Alerts as Prometheus writes them.
+  private static String batch(int number) {
+    var alerts = new StringJoiner(",", "[", "]");
+    for (int i = 0; i < BATCH; i++) {
+      alerts.add(
+          """
+          {"annotations":{"summary":"Disk of node-%3$d is nearly full"},\
+          "endsAt":"2100-01-01T00:00:00.000Z","startsAt":"2026-01-01T00:00:00.123Z",\
+          "generatorURL":"http://prometheus:9090/graph?g0.expr=up+%%3D%%3D+0\\u0026g0.tab=1",\
+          "labels":{"alertname":"Alert%2$d","instance":"node-%1$d-%3$d:9100","job":"node",\
+          "severity":"warning"}}\
+          """
+              .formatted(number, i % TWICE, i));
     }
+    return alerts.toString();
+  }
+
+  private static void delete(Path folder) throws IOException {
+    try (Stream<Path> paths = Files.walk(folder)) {
+      for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(path);
+      }
+    }
+  }
 }

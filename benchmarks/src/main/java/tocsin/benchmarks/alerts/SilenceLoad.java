@@ -1,7 +1,6 @@
 package tocsin.benchmarks.alerts;
 
 import com.sun.net.httpserver.HttpServer;
-
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -33,151 +32,147 @@ import java.util.stream.IntStream;
 /// Usage: `java SilenceLoad.java URL SERVER_PID WEBHOOK_PORT SILENCES ALERTS EXPRESSION`, where `#`
 /// in the expression stands for the number of a host.
 public final class SilenceLoad {
-    private static final Pattern NAME = Pattern.compile("\"alertname\":\"(\\w+)\"");
-    private static final Pattern LEFT_OUT = Pattern.compile("\"truncatedAlerts\":(\\d+)");
-    private static final int BATCH = 1_000;
+  private static final Pattern NAME = Pattern.compile("\"alertname\":\"(\\w+)\"");
+  private static final Pattern LEFT_OUT = Pattern.compile("\"truncatedAlerts\":(\\d+)");
+  private static final int BATCH = 1_000;
 
-    private final HttpClient client =
-            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-    private final Map<String, CompletableFuture<Integer>> notified = new ConcurrentHashMap<>();
-    private final String end = Instant.now().plus(Duration.ofHours(2)).toString();
-    private final String base;
+  private final HttpClient client =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Map<String, CompletableFuture<Integer>> notified = new ConcurrentHashMap<>();
+  private final String end = Instant.now().plus(Duration.ofHours(2)).toString();
+  private final String base;
 
-    private SilenceLoad(String base) {
-        this.base = base;
+  private SilenceLoad(String base) {
+    this.base = base;
+  }
+
+  /// Runs the benchmark.
+  public static void main(String[] args) throws Exception {
+    var load = new SilenceLoad(args[0]);
+    ProcessHandle server = ProcessHandle.of(Long.parseLong(args[1])).orElseThrow();
+    HttpServer webhook = load.webhook(Integer.parseInt(args[2]));
+    try {
+      double atStart = cpuSeconds(server);
+      load.silence(Integer.parseInt(args[3]), args[5]);
+      load.secondsLate("First");
+      double beforeStorm = cpuSeconds(server);
+      double late = load.storm(Integer.parseInt(args[4]));
+      System.out.printf(
+          Locale.ROOT,
+          "unrelated pages at most %.2f s late; CPU %.1f s for the storm, %.1f s to"
+              + " create the silences; %d alerts notified%n",
+          late,
+          cpuSeconds(server) - beforeStorm,
+          beforeStorm - atStart,
+          load.notification("Storm").get());
+    } finally {
+      webhook.stop(0);
     }
+  }
 
-    /// Runs the benchmark.
-    public static void main(String[] args) throws Exception {
-        var load = new SilenceLoad(args[0]);
-        ProcessHandle server = ProcessHandle.of(Long.parseLong(args[1])).orElseThrow();
-        HttpServer webhook = load.webhook(Integer.parseInt(args[2]));
-        try {
-            double atStart = cpuSeconds(server);
-            load.silence(Integer.parseInt(args[3]), args[5]);
-            load.secondsLate("First");
-            double beforeStorm = cpuSeconds(server);
-            double late = load.storm(Integer.parseInt(args[4]));
-            System.out.printf(
-                    Locale.ROOT,
-                    "unrelated pages at most %.2f s late; CPU %.1f s for the storm, %.1f s to"
-                            + " create the silences; %d alerts notified%n",
-                    late,
-                    cpuSeconds(server) - beforeStorm,
-                    beforeStorm - atStart,
-                    load.notification("Storm").get());
-        } finally {
-            webhook.stop(0);
-        }
-    }
+  private static double cpuSeconds(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+  }
 
-    private static double cpuSeconds(ProcessHandle process) {
-        return process.info().totalCpuDuration().orElseThrow().toMillis() / 1e3;
+  private void silence(int count, String expression) throws Exception {
+    var posts = new ArrayList<Callable<Integer>>();
+    for (int i = 0; i < count; i++) {
+      boolean regex = i % 10 == 0;
+      String value = (regex ? expression : "host#:9100").replace("#", String.valueOf(2 * i));
+      String body =
+          """
+          {"matchers":[{"name":"instance","value":"%s","isRegex":%b}],"startsAt":"%s",
+          "endsAt":"%s","createdBy":"benchmark","comment":"maintenance"}
+          """
+              .formatted(value.replace("\\", "\\\\"), regex, Instant.now(), end);
+      posts.add(() -> post("silences", body));
     }
+    try (var threads = Executors.newFixedThreadPool(16)) {
+      for (Future<Integer> each : threads.invokeAll(posts)) {
+        each.get();
+      }
+    }
+  }
 
-    private void silence(int count, String expression) throws Exception {
-        var posts = new ArrayList<Callable<Integer>>();
-        for (int i = 0; i < count; i++) {
-            boolean regex = i % 10 == 0;
-            String value = (regex ? expression : "host#:9100").replace("#", String.valueOf(2 * i));
-            String body =
-                    """
-                    {"matchers":[{"name":"instance","value":"%s","isRegex":%b}],"startsAt":"%s",
-                    "endsAt":"%s","createdBy":"benchmark","comment":"maintenance"}
-                    """
-                            .formatted(value.replace("\\", "\\\\"), regex, Instant.now(), end);
-            posts.add(() -> post("silences", body));
-        }
-        try (var threads = Executors.newFixedThreadPool(16)) {
-            for (Future<Integer> each : threads.invokeAll(posts)) {
-                each.get();
-            }
-        }
+  /// Returns the longest delay of an unrelated page.
+  private double storm(int alerts) throws Exception {
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      Future<Integer> storm = threads.submit(() -> postStorm(alerts));
+      var pages = new ArrayList<Future<Double>>();
+      while (!storm.isDone()) {
+        String name = "Page" + pages.size();
+        pages.add(threads.submit(() -> secondsLate(name)));
+        TimeUnit.MILLISECONDS.sleep(500);
+      }
+      storm.get();
+      double worst = 0;
+      for (Future<Double> each : pages) {
+        worst = Math.max(worst, each.get());
+      }
+      return worst;
     }
+  }
 
-    /// Returns the longest delay of an unrelated page.
-    private double storm(int alerts) throws Exception {
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            Future<Integer> storm = threads.submit(() -> postStorm(alerts));
-            var pages = new ArrayList<Future<Double>>();
-            while (!storm.isDone()) {
-                String name = "Page" + pages.size();
-                pages.add(threads.submit(() -> secondsLate(name)));
-                TimeUnit.MILLISECONDS.sleep(500);
-            }
-            storm.get();
-            double worst = 0;
-            for (Future<Double> each : pages) {
-                worst = Math.max(worst, each.get());
-            }
-            return worst;
-        }
+  private int postStorm(int alerts) throws Exception {
+    for (int from = 0; from < alerts; from += BATCH) {
+      post(
+          "alerts",
+          IntStream.range(from, Math.min(alerts, from + BATCH))
+              .mapToObj(host -> alert("Storm", "host" + host + ":9100"))
+              .collect(Collectors.joining(",", "[", "]")));
     }
+    return notification("Storm").get(1, TimeUnit.HOURS);
+  }
 
-    private int postStorm(int alerts) throws Exception {
-        for (int from = 0; from < alerts; from += BATCH) {
-            post(
-                    "alerts",
-                    IntStream.range(from, Math.min(alerts, from + BATCH))
-                            .mapToObj(host -> alert("Storm", "host" + host + ":9100"))
-                            .collect(Collectors.joining(",", "[", "]")));
-        }
-        return notification("Storm").get(1, TimeUnit.HOURS);
-    }
+  private double secondsLate(String name) throws Exception {
+    long began = System.nanoTime();
+    post("alerts", "[" + alert(name, "other") + "]");
+    notification(name).get(1, TimeUnit.HOURS);
+    return (System.nanoTime() - began) / 1e9 - 1;
+  }
 
-    private double secondsLate(String name) throws Exception {
-        long began = System.nanoTime();
-        post("alerts", "[" + alert(name, "other") + "]");
-        notification(name).get(1, TimeUnit.HOURS);
-        return (System.nanoTime() - began) / 1e9 - 1;
-    }
+  private String alert(String name, String instance) {
+    return """
+    {"labels":{"alertname":"%s","instance":"%s"},"startsAt":"%s","endsAt":"%s"}
+    """
+        .formatted(name, instance, Instant.now(), end);
+  }
 
-    private String alert(String name, String instance) {
-        return """
-        {"labels":{"alertname":"%s","instance":"%s"},"startsAt":"%s","endsAt":"%s"}
-        """
-                .formatted(name, instance, Instant.now(), end);
-    }
+  /// Completes with the number of alerts in the first notification of a group.
+  private CompletableFuture<Integer> notification(String name) {
+    return notified.computeIfAbsent(name, _ -> new CompletableFuture<>());
+  }
 
-    /// Completes with the number of alerts in the first notification of a group.
-    private CompletableFuture<Integer> notification(String name) {
-        return notified.computeIfAbsent(name, _ -> new CompletableFuture<>());
-    }
+  private HttpServer webhook(int port) throws IOException {
+    HttpServer server =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(200, -1);
+          exchange.close();
+          var name = NAME.matcher(body);
+          var leftOut = LEFT_OUT.matcher(body);
+          if (name.find() && leftOut.find()) {
+            notification(name.group(1)).complete(1 + Integer.parseInt(leftOut.group(1)));
+          }
+        });
+    server.start();
+    return server;
+  }
 
-    private HttpServer webhook(int port) throws IOException {
-        HttpServer server =
-                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
-        server.createContext(
-                "/",
-                exchange -> {
-                    var body =
-                            new String(
-                                    exchange.getRequestBody().readAllBytes(),
-                                    StandardCharsets.UTF_8);
-                    exchange.sendResponseHeaders(200, -1);
-                    exchange.close();
-                    var name = NAME.matcher(body);
-                    var leftOut = LEFT_OUT.matcher(body);
-                    if (name.find() && leftOut.find()) {
-                        notification(name.group(1))
-                                .complete(1 + Integer.parseInt(leftOut.group(1)));
-                    }
-                });
-        server.start();
-        return server;
+  private int post(String path, String body) throws IOException, InterruptedException {
+    var response =
+        client.send(
+            HttpRequest.newBuilder(URI.create(base + "/api/v2/" + path))
+                .header("Content-Type", "application/json")
+                .POST(BodyPublishers.ofString(body))
+                .build(),
+            BodyHandlers.ofString());
+    if (response.statusCode() != 200) {
+      throw new IOException("posting " + path + " failed: " + response.body());
     }
-
-    private int post(String path, String body) throws IOException, InterruptedException {
-        var response =
-                client.send(
-                        HttpRequest.newBuilder(URI.create(base + "/api/v2/" + path))
-                                .header("Content-Type", "application/json")
-                                .POST(BodyPublishers.ofString(body))
-                                .build(),
-                        BodyHandlers.ofString());
-        if (response.statusCode() != 200) {
-            throw new IOException("posting " + path + " failed: " + response.body());
-        }
-        return response.statusCode();
-    }
+    return response.statusCode();
+  }
 }

@@ -1,12 +1,11 @@
 package tocsin.mesh.atomix;
 
-import tocsin.mesh.swim.SwimTiming;
-import tocsin.mesh.wire.Admission;
-import tocsin.mesh.wire.Trust;
-
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import tocsin.mesh.swim.SwimTiming;
+import tocsin.mesh.wire.Admission;
+import tocsin.mesh.wire.Trust;
 
 /// The settings for joining a cluster.
 ///
@@ -23,21 +22,21 @@ import java.util.List;
 /// @param trust how peers are authenticated
 /// @param admission which of the others may join
 public record AtomixSettings(
-        String name,
-        String label,
-        InetSocketAddress listen,
-        InetSocketAddress advertise,
-        String lastAddress,
-        List<String> seeds,
-        SwimTiming timing,
-        Duration lookUpInterval,
-        Duration resolveTimeout,
-        Duration connectTimeout,
-        Trust trust,
-        Admission admission) {
+    String name,
+    String label,
+    InetSocketAddress listen,
+    InetSocketAddress advertise,
+    String lastAddress,
+    List<String> seeds,
+    SwimTiming timing,
+    Duration lookUpInterval,
+    Duration resolveTimeout,
+    Duration connectTimeout,
+    Trust trust,
+    Admission admission) {
 
-    /// Copies the seeds.
-    public AtomixSettings {
-        seeds = List.copyOf(seeds);
-    }
+  /// Copies the seeds.
+  public AtomixSettings {
+    seeds = List.copyOf(seeds);
+  }
 }

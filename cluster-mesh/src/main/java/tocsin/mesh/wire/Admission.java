@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 ///
 /// @param isRestricted whether such a peer must be a known member. It is asked for each connection
 public record Admission(BooleanSupplier isRestricted, KnownMembers members) {
-    /// Admits every peer that the [Trust] accepts, and stores nothing.
-    public static Admission open() {
-        String key = KnownMembers.newKey(new SecureRandom());
-        return new Admission(() -> false, new KnownMembers(key, List.of(), InstantSource.system()));
-    }
+  /// Admits every peer that the [Trust] accepts, and stores nothing.
+  public static Admission open() {
+    String key = KnownMembers.newKey(new SecureRandom());
+    return new Admission(() -> false, new KnownMembers(key, List.of(), InstantSource.system()));
+  }
 }

@@ -1,79 +1,78 @@
 package tocsin.config.alertmanager;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
 import tocsin.template.TemplateException;
 import tocsin.template.Templates;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Pattern;
-
 /// Checks the inline templates of a configuration when it loads. Alertmanager finds such errors
 /// only when it sends. They are warnings here, except in a webhook URL, which Alertmanager rejects
 /// too, and in Slack blocks.
 final class TemplateTexts {
-    private static final String OPEN = "{{";
-    private static final Pattern STRICT =
-            Pattern.compile(".*(webhook_configs\\[\\d+]\\.url|slack_configs\\[\\d+]\\.blocks.*)");
+  private static final String OPEN = "{{";
+  private static final Pattern STRICT =
+      Pattern.compile(".*(webhook_configs\\[\\d+]\\.url|slack_configs\\[\\d+]\\.blocks.*)");
 
-    private static final Pattern SECRET =
-            Pattern.compile(
-                    "(token|token_id|secret|secrets\\[\\d+]|password|key|credentials|api_url|webhook_url)$");
+  private static final Pattern SECRET =
+      Pattern.compile(
+          "(token|token_id|secret|secrets\\[\\d+]|password|key|credentials|api_url|webhook_url)$");
 
-    private final Templates templates;
-    private final Problems problems;
-    private final List<String> warnings = new ArrayList<>();
+  private final Templates templates;
+  private final Problems problems;
+  private final List<String> warnings = new ArrayList<>();
 
-    private TemplateTexts(Templates templates, Problems problems) {
-        this.templates = templates;
-        this.problems = problems;
+  private TemplateTexts(Templates templates, Problems problems) {
+    this.templates = templates;
+    this.problems = problems;
+  }
+
+  /// Returns the warnings for all templates under a node.
+  public static List<String> check(YamlNode top, Templates templates, Problems problems) {
+    var texts = new TemplateTexts(templates, problems);
+    texts.look(top);
+    return texts.warnings;
+  }
+
+  private void look(YamlNode node) {
+    switch (node) {
+      case YamlNode.Scalar scalar -> read(scalar);
+      case YamlNode.Sequence list -> list.items().forEach(this::look);
+      case YamlNode.Mapping mapping ->
+          mapping.entries().values().forEach(entry -> look(entry.value()));
     }
+  }
 
-    /// Returns the warnings for all templates under a node.
-    public static List<String> check(YamlNode top, Templates templates, Problems problems) {
-        var texts = new TemplateTexts(templates, problems);
-        texts.look(top);
-        return texts.warnings;
+  private void read(YamlNode.Scalar scalar) {
+    if (!scalar.text().contains(OPEN)) {
+      return;
     }
+    try {
+      templates.check(scalar.text());
+      templates
+          .missing(scalar.text())
+          .ifPresent(name -> warn(scalar, "template \"" + name + "\" not defined"));
+    } catch (TemplateException e) {
+      if (STRICT.matcher(scalar.path()).matches()) {
+        problems.add(scalar, "invalid template syntax: " + cause(scalar, e));
+      } else {
+        warn(scalar, cause(scalar, e));
+      }
+    }
+  }
 
-    private void look(YamlNode node) {
-        switch (node) {
-            case YamlNode.Scalar scalar -> read(scalar);
-            case YamlNode.Sequence list -> list.items().forEach(this::look);
-            case YamlNode.Mapping mapping ->
-                    mapping.entries().values().forEach(entry -> look(entry.value()));
-        }
-    }
+  /// The parser quotes the text near an error.
+  private static String cause(YamlNode.Scalar scalar, TemplateException error) {
+    return SECRET.matcher(scalar.path()).find()
+        ? "the text after {{ is invalid; it is not shown, because it may be a secret"
+        : String.valueOf(error.getMessage());
+  }
 
-    private void read(YamlNode.Scalar scalar) {
-        if (!scalar.text().contains(OPEN)) {
-            return;
-        }
-        try {
-            templates.check(scalar.text());
-            templates
-                    .missing(scalar.text())
-                    .ifPresent(name -> warn(scalar, "template \"" + name + "\" not defined"));
-        } catch (TemplateException e) {
-            if (STRICT.matcher(scalar.path()).matches()) {
-                problems.add(scalar, "invalid template syntax: " + cause(scalar, e));
-            } else {
-                warn(scalar, cause(scalar, e));
-            }
-        }
-    }
-
-    /// The parser quotes the text near an error.
-    private static String cause(YamlNode.Scalar scalar, TemplateException error) {
-        return SECRET.matcher(scalar.path()).find()
-                ? "the text after {{ is invalid; it is not shown, because it may be a secret"
-                : String.valueOf(error.getMessage());
-    }
-
-    private void warn(YamlNode.Scalar scalar, String reason) {
-        warnings.add(
-                "%s:%d: %s: this template will fail: %s"
-                        .formatted(scalar.file(), scalar.line(), scalar.path(), reason));
-    }
+  private void warn(YamlNode.Scalar scalar, String reason) {
+    warnings.add(
+        "%s:%d: %s: this template will fail: %s"
+            .formatted(scalar.file(), scalar.line(), scalar.path(), reason));
+  }
 }

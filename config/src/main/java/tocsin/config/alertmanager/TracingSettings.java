@@ -1,11 +1,10 @@
 package tocsin.config.alertmanager;
 
-import tocsin.http.Secret;
-import tocsin.http.Tls;
-
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
+import tocsin.http.Secret;
+import tocsin.http.Tls;
 
 /// The `tracing` section.
 ///
@@ -13,15 +12,15 @@ import java.util.Map;
 /// @param grpc whether to use gRPC instead of HTTP
 /// @param samplingFraction the share of traces to sample when the client has not decided
 public record TracingSettings(
-        URI collector,
-        boolean grpc,
-        double samplingFraction,
-        Tls tls,
-        Map<String, Secret> headers,
-        boolean gzip,
-        Duration timeout) {
-    /// Copies the headers.
-    public TracingSettings {
-        headers = Map.copyOf(headers);
-    }
+    URI collector,
+    boolean grpc,
+    double samplingFraction,
+    Tls tls,
+    Map<String, Secret> headers,
+    boolean gzip,
+    Duration timeout) {
+  /// Copies the headers.
+  public TracingSettings {
+    headers = Map.copyOf(headers);
+  }
 }

@@ -1,5 +1,17 @@
 package tocsin.config.web;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import tocsin.config.variables.Variables;
 import tocsin.config.web.WebConfig.ClientAuth;
 import tocsin.config.web.WebConfig.RateLimit;
@@ -13,274 +25,260 @@ import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.regex.Pattern;
-
 /// Reads the web configuration and reports all its errors together.
 public final class WebConfigFile {
-    /// The configurable headers and their allowed values. An empty set allows any value.
-    private static final Map<String, Set<String>> HEADERS =
-            Map.of(
-                    "Strict-Transport-Security", Set.of(),
-                    "X-Content-Type-Options", Set.of("nosniff"),
-                    "X-Frame-Options", Set.of("deny", "sameorigin"),
-                    "X-XSS-Protection", Set.of(),
-                    "Content-Security-Policy", Set.of());
+  /// The configurable headers and their allowed values. An empty set allows any value.
+  private static final Map<String, Set<String>> HEADERS =
+      Map.of(
+          "Strict-Transport-Security", Set.of(),
+          "X-Content-Type-Options", Set.of("nosniff"),
+          "X-Frame-Options", Set.of("deny", "sameorigin"),
+          "X-XSS-Protection", Set.of(),
+          "Content-Security-Policy", Set.of());
 
-    private static final Pattern BCRYPT =
-            Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
-    private static final int MAX_USERS = 10_000;
+  private static final Pattern BCRYPT =
+      Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
+  private static final int MAX_USERS = 10_000;
 
-    private final Path file;
-    private final boolean checkFiles;
-    private final Problems problems = new Problems();
-    private final GrantReader grants = new GrantReader();
+  private final Path file;
+  private final boolean checkFiles;
+  private final Problems problems = new Problems();
+  private final GrantReader grants = new GrantReader();
 
-    private WebConfigFile(Path file, boolean checkFiles) {
-        this.file = file;
-        this.checkFiles = checkFiles;
+  private WebConfigFile(Path file, boolean checkFiles) {
+    this.file = file;
+    this.checkFiles = checkFiles;
+  }
+
+  /// The file is invalid or unreadable.
+  public static final class BadFileException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    BadFileException(String report) {
+      super(report);
     }
+  }
 
-    /// The file is invalid or unreadable.
-    public static final class BadFileException extends Exception {
-        private static final long serialVersionUID = 1L;
+  /// Like [#reload(Path, WebConfig, Consumer)], without the warnings.
+  public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
+    return reload(file, previous, _ -> {});
+  }
 
-        BadFileException(String report) {
-            super(report);
-        }
+  /// Reads a changed file, without opening the files that it refers to. It is rejected if a blank
+  /// or missing setting would widen access.
+  ///
+  /// @param warnings is given each warning about a valid file, such as that it widens access
+  /// @throws BadFileException with one error on each line
+  public static WebConfig reload(Path file, WebConfig previous, Consumer<String> warnings)
+      throws BadFileException {
+    return new WebConfigFile(file, false)
+        .read((blanks, next) -> blanks.checkReload(previous, next), warnings);
+  }
+
+  /// Reads the file and checks the files that it refers to.
+  ///
+  /// @throws BadFileException with one error on each line
+  static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings) throws BadFileException {
+    return new WebConfigFile(file, true).read((_, _) -> {}, warnings);
+  }
+
+  private static String text(Path file) throws BadFileException {
+    try {
+      return TextFiles.read(file);
+    } catch (IOException e) {
+      throw new BadFileException("cannot read " + file + ": " + e);
     }
+  }
 
-    /// Like [#reload(Path, WebConfig, Consumer)], without the warnings.
-    public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
-        return reload(file, previous, _ -> {});
+  private WebConfig read(BiConsumer<BlankSettings, WebConfig> check, Consumer<String> warnings)
+      throws BadFileException {
+    Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
+    WebConfig config = top.map(node -> config(node)).orElse(WebConfig.OPEN);
+    if (problems.isEmpty()) {
+      var blanks = new BlankSettings(file.toString(), top, problems);
+      blanks.warn();
+      check.accept(blanks, config);
     }
+    if (!problems.isEmpty()) {
+      throw new BadFileException(problems.report().strip());
+    }
+    problems.warnings().forEach(warning -> warnings.accept(warning.toString()));
+    return config;
+  }
 
-    /// Reads a changed file, without opening the files that it refers to. It is rejected if a blank
-    /// or missing setting would widen access.
-    ///
-    /// @param warnings is given each warning about a valid file, such as that it widens access
-    /// @throws BadFileException with one error on each line
-    public static WebConfig reload(Path file, WebConfig previous, Consumer<String> warnings)
-            throws BadFileException {
-        return new WebConfigFile(file, false)
-                .read((blanks, next) -> blanks.checkReload(previous, next), warnings);
-    }
+  private WebConfig config(YamlNode node) {
+    Variables.warnOfUnexpanded(node, Variables.USE_A_FILE, problems);
+    Fields fields = Fields.of(node, problems);
+    Optional<Tls> tls = fields.fields("tls_server_config").flatMap(this::tls);
+    Optional<Fields> http = fields.fields("http_server_config");
+    boolean http2 = http.flatMap(each -> each.bool("http2")).orElse(true);
+    Map<String, String> headers = http.map(WebConfigFile::headers).orElse(Map.of());
+    http.filter(_ -> http2 && tls.isEmpty())
+        .ifPresent(each -> each.withoutEffect("HTTP/2 needs TLS", "http2"));
+    http.ifPresent(each -> each.done("http_server_config"));
+    Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
+    Map<String, String> users = users(fields);
+    var roles = new LinkedHashMap<String, Role>();
+    var scopes = new LinkedHashMap<String, Scope>();
+    roles(fields, users)
+        .forEach((user, grant) -> {
+          roles.put(user, grant.role());
+          grant.scope().ifPresent(scope -> scopes.put(user, scope));
+        });
+    Authentication authentication = new AuthenticationReader(file, checkFiles, grants).read(fields);
+    fields.done("the web configuration");
+    return new WebConfig(tls, http2, headers, users, roles, limit, authentication, scopes);
+  }
 
-    /// Reads the file and checks the files that it refers to.
-    ///
-    /// @throws BadFileException with one error on each line
-    static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings)
-            throws BadFileException {
-        return new WebConfigFile(file, true).read((_, _) -> {}, warnings);
+  private Optional<Tls> tls(Fields fields) {
+    ClientAuth auth = fields.parsed("client_auth_type", ClientAuth::of).orElse(ClientAuth.NONE);
+    List<String> protocols = TlsNames.protocols(fields);
+    var tls =
+        new Tls(
+            Pem.of(fields, "cert", file),
+            Pem.of(fields, "key", file),
+            auth,
+            Pem.of(fields, "client_ca", file),
+            Set.copyOf(fields.texts("client_allowed_sans")),
+            protocols,
+            TlsNames.ciphers(fields, protocols),
+            TlsNames.groups(fields),
+            fields.bool("prefer_server_cipher_suites").orElse(true));
+    fields.done("tls_server_config");
+    boolean empty =
+        !tls.certificate().isPresent()
+            && !tls.key().isPresent()
+            && !tls.clientAuthorities().isPresent()
+            && fields.text("client_auth_type", "").isEmpty();
+    if (empty) {
+      fields.withoutEffect(
+          "TLS is off without cert_file and key_file", fields.keys().toArray(String[]::new));
+      return Optional.empty();
     }
+    check(fields, tls);
+    if (protocols.equals(List.of("TLSv1.3"))) {
+      fields.withoutEffect("the suites of TLS 1.3 cannot be chosen", "cipher_suites");
+    }
+    if (checkFiles) {
+      checkReadable(fields, "cert", tls.certificate());
+      checkReadable(fields, "key", tls.key());
+      checkReadable(fields, "client_ca", tls.clientAuthorities());
+    }
+    return Optional.of(tls);
+  }
 
-    private static String text(Path file) throws BadFileException {
-        try {
-            return TextFiles.read(file);
-        } catch (IOException e) {
-            throw new BadFileException("cannot read " + file + ": " + e);
-        }
+  private static void check(Fields fields, Tls tls) {
+    if (!tls.certificate().isPresent()) {
+      fields.problem("cert_file", "missing one of cert or cert_file");
     }
+    if (!tls.key().isPresent()) {
+      fields.problem("key_file", "missing one of key or key_file");
+    }
+    if (tls.clientAuthorities().isPresent() && !tls.clientAuth().isRequested()) {
+      fields.problem(
+          "client_ca_file",
+          "Client CA's have been configured without a Client Auth Policy: set"
+              + " client_auth_type");
+    }
+    if (!tls.allowedSans().isEmpty() && !tls.clientAuth().isVerified()) {
+      fields.problem(
+          "client_allowed_sans",
+          "requires verified certificates: set client_auth_type to"
+              + " RequireAndVerifyClientCert");
+    }
+  }
 
-    private WebConfig read(BiConsumer<BlankSettings, WebConfig> check, Consumer<String> warnings)
-            throws BadFileException {
-        Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
-        WebConfig config = top.map(node -> config(node)).orElse(WebConfig.OPEN);
-        if (problems.isEmpty()) {
-            var blanks = new BlankSettings(file.toString(), top, problems);
-            blanks.warn();
-            check.accept(blanks, config);
-        }
-        if (!problems.isEmpty()) {
-            throw new BadFileException(problems.report().strip());
-        }
-        problems.warnings().forEach(warning -> warnings.accept(warning.toString()));
-        return config;
+  private static void checkReadable(Fields fields, String key, Pem pem) {
+    try {
+      pem.read();
+    } catch (GeneralSecurityException e) {
+      fields.problem(key + "_file", String.valueOf(e.getMessage()));
     }
+  }
 
-    private WebConfig config(YamlNode node) {
-        Variables.warnOfUnexpanded(node, Variables.USE_A_FILE, problems);
-        Fields fields = Fields.of(node, problems);
-        Optional<Tls> tls = fields.fields("tls_server_config").flatMap(this::tls);
-        Optional<Fields> http = fields.fields("http_server_config");
-        boolean http2 = http.flatMap(each -> each.bool("http2")).orElse(true);
-        Map<String, String> headers = http.map(WebConfigFile::headers).orElse(Map.of());
-        http.filter(_ -> http2 && tls.isEmpty())
-                .ifPresent(each -> each.withoutEffect("HTTP/2 needs TLS", "http2"));
-        http.ifPresent(each -> each.done("http_server_config"));
-        Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
-        Map<String, String> users = users(fields);
-        var roles = new LinkedHashMap<String, Role>();
-        var scopes = new LinkedHashMap<String, Scope>();
-        roles(fields, users)
-                .forEach((user, grant) -> {
-                    roles.put(user, grant.role());
-                    grant.scope().ifPresent(scope -> scopes.put(user, scope));
-                });
-        Authentication authentication =
-                new AuthenticationReader(file, checkFiles, grants).read(fields);
-        fields.done("the web configuration");
-        return new WebConfig(tls, http2, headers, users, roles, limit, authentication, scopes);
-    }
+  private static Map<String, String> headers(Fields http) {
+    var headers = new LinkedHashMap<String, String>();
+    http.fields("headers")
+        .ifPresent(fields -> {
+          for (String name : fields.keys()) {
+            String value = fields.text(name, "");
+            checkHeader(fields, name, value);
+            headers.put(name, value);
+          }
+        });
+    return headers;
+  }
 
-    private Optional<Tls> tls(Fields fields) {
-        ClientAuth auth = fields.parsed("client_auth_type", ClientAuth::of).orElse(ClientAuth.NONE);
-        List<String> protocols = TlsNames.protocols(fields);
-        var tls =
-                new Tls(
-                        Pem.of(fields, "cert", file),
-                        Pem.of(fields, "key", file),
-                        auth,
-                        Pem.of(fields, "client_ca", file),
-                        Set.copyOf(fields.texts("client_allowed_sans")),
-                        protocols,
-                        TlsNames.ciphers(fields, protocols),
-                        TlsNames.groups(fields),
-                        fields.bool("prefer_server_cipher_suites").orElse(true));
-        fields.done("tls_server_config");
-        boolean empty =
-                !tls.certificate().isPresent()
-                        && !tls.key().isPresent()
-                        && !tls.clientAuthorities().isPresent()
-                        && fields.text("client_auth_type", "").isEmpty();
-        if (empty) {
-            fields.withoutEffect(
-                    "TLS is off without cert_file and key_file",
-                    fields.keys().toArray(String[]::new));
-            return Optional.empty();
-        }
-        check(fields, tls);
-        if (protocols.equals(List.of("TLSv1.3"))) {
-            fields.withoutEffect("the suites of TLS 1.3 cannot be chosen", "cipher_suites");
-        }
-        if (checkFiles) {
-            checkReadable(fields, "cert", tls.certificate());
-            checkReadable(fields, "key", tls.key());
-            checkReadable(fields, "client_ca", tls.clientAuthorities());
-        }
-        return Optional.of(tls);
+  private static void checkHeader(Fields fields, String name, String value) {
+    Set<String> allowed = HEADERS.get(name);
+    if (allowed == null) {
+      fields.problem(name, "HTTP header \"" + name + "\" can not be configured");
+    } else if (!allowed.isEmpty() && !allowed.contains(value)) {
+      fields.problem(
+          name,
+          "invalid value for %s. Expected one of: %s, but got: \"%s\""
+              .formatted(name, allowed.stream().sorted().toList(), value));
+    } else if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
+      fields.problem(name, "the value must contain only printable ASCII characters");
     }
+  }
 
-    private static void check(Fields fields, Tls tls) {
-        if (!tls.certificate().isPresent()) {
-            fields.problem("cert_file", "missing one of cert or cert_file");
-        }
-        if (!tls.key().isPresent()) {
-            fields.problem("key_file", "missing one of key or key_file");
-        }
-        if (tls.clientAuthorities().isPresent() && !tls.clientAuth().isRequested()) {
-            fields.problem(
-                    "client_ca_file",
-                    "Client CA's have been configured without a Client Auth Policy: set"
-                            + " client_auth_type");
-        }
-        if (!tls.allowedSans().isEmpty() && !tls.clientAuth().isVerified()) {
-            fields.problem(
-                    "client_allowed_sans",
-                    "requires verified certificates: set client_auth_type to"
-                            + " RequireAndVerifyClientCert");
-        }
+  private static Optional<RateLimit> rateLimit(Fields fields) {
+    Duration interval = fields.parsed("interval", GoDuration::parse).orElse(Duration.ZERO);
+    long burst = fields.integer("burst").orElse(1L);
+    fields.done("rate_limit");
+    if (interval.isZero()) {
+      fields.withoutEffect("requests are not limited without interval", "burst");
     }
+    if (interval.isNegative()) {
+      fields.problem("interval", "must not be negative");
+    }
+    if (burst < 1 || burst > Integer.MAX_VALUE) {
+      fields.problem("burst", "must be at least 1");
+      return Optional.empty();
+    }
+    return interval.isPositive()
+        ? Optional.of(new RateLimit(interval, (int) burst))
+        : Optional.empty();
+  }
 
-    private static void checkReadable(Fields fields, String key, Pem pem) {
-        try {
-            pem.read();
-        } catch (GeneralSecurityException e) {
-            fields.problem(key + "_file", String.valueOf(e.getMessage()));
-        }
+  private Map<String, Grant> roles(Fields fields, Map<String, String> users) {
+    var roles = new LinkedHashMap<String, Grant>();
+    if (fields.has("roles")) {
+      users.keySet().forEach(user -> roles.put(user, Grant.of(Role.VIEWER)));
     }
+    fields
+        .fields("roles")
+        .ifPresent(all -> {
+          for (String name : all.keys()) {
+            grants.read(all, name).ifPresent(grant -> roles.put(name, grant));
+            if (!users.containsKey(name)) {
+              all.problem(name, "there is no such user in basic_auth_users");
+            }
+          }
+        });
+    return roles;
+  }
 
-    private static Map<String, String> headers(Fields http) {
-        var headers = new LinkedHashMap<String, String>();
-        http.fields("headers")
-                .ifPresent(fields -> {
-                    for (String name : fields.keys()) {
-                        String value = fields.text(name, "");
-                        checkHeader(fields, name, value);
-                        headers.put(name, value);
-                    }
-                });
-        return headers;
-    }
-
-    private static void checkHeader(Fields fields, String name, String value) {
-        Set<String> allowed = HEADERS.get(name);
-        if (allowed == null) {
-            fields.problem(name, "HTTP header \"" + name + "\" can not be configured");
-        } else if (!allowed.isEmpty() && !allowed.contains(value)) {
-            fields.problem(
-                    name,
-                    "invalid value for %s. Expected one of: %s, but got: \"%s\""
-                            .formatted(name, allowed.stream().sorted().toList(), value));
-        } else if (value.chars().anyMatch(c -> c < ' ' || c > '~')) {
-            fields.problem(name, "the value must contain only printable ASCII characters");
-        }
-    }
-
-    private static Optional<RateLimit> rateLimit(Fields fields) {
-        Duration interval = fields.parsed("interval", GoDuration::parse).orElse(Duration.ZERO);
-        long burst = fields.integer("burst").orElse(1L);
-        fields.done("rate_limit");
-        if (interval.isZero()) {
-            fields.withoutEffect("requests are not limited without interval", "burst");
-        }
-        if (interval.isNegative()) {
-            fields.problem("interval", "must not be negative");
-        }
-        if (burst < 1 || burst > Integer.MAX_VALUE) {
-            fields.problem("burst", "must be at least 1");
-            return Optional.empty();
-        }
-        return interval.isPositive()
-                ? Optional.of(new RateLimit(interval, (int) burst))
-                : Optional.empty();
-    }
-
-    private Map<String, Grant> roles(Fields fields, Map<String, String> users) {
-        var roles = new LinkedHashMap<String, Grant>();
-        if (fields.has("roles")) {
-            users.keySet().forEach(user -> roles.put(user, Grant.of(Role.VIEWER)));
-        }
-        fields.fields("roles")
-                .ifPresent(all -> {
-                    for (String name : all.keys()) {
-                        grants.read(all, name).ifPresent(grant -> roles.put(name, grant));
-                        if (!users.containsKey(name)) {
-                            all.problem(name, "there is no such user in basic_auth_users");
-                        }
-                    }
-                });
-        return roles;
-    }
-
-    private static Map<String, String> users(Fields fields) {
-        var users = new LinkedHashMap<String, String>();
-        fields.fields("basic_auth_users")
-                .ifPresent(all -> {
-                    for (String name : all.keys()) {
-                        String hash = all.text(name, "");
-                        if (!BCRYPT.matcher(hash).matches()) {
-                            all.problem(
-                                    name,
-                                    "expected a bcrypt hash with a cost from 4 to 31, such as"
-                                            + " $2y$10$ followed by 53 characters");
-                        }
-                        users.put(name, hash);
-                    }
-                    if (users.size() > MAX_USERS) {
-                        fields.problem("basic_auth_users", "more than " + MAX_USERS + " users");
-                    }
-                });
-        return users;
-    }
+  private static Map<String, String> users(Fields fields) {
+    var users = new LinkedHashMap<String, String>();
+    fields
+        .fields("basic_auth_users")
+        .ifPresent(all -> {
+          for (String name : all.keys()) {
+            String hash = all.text(name, "");
+            if (!BCRYPT.matcher(hash).matches()) {
+              all.problem(
+                  name,
+                  "expected a bcrypt hash with a cost from 4 to 31, such as"
+                      + " $2y$10$ followed by 53 characters");
+            }
+            users.put(name, hash);
+          }
+          if (users.size() > MAX_USERS) {
+            fields.problem("basic_auth_users", "more than " + MAX_USERS + " users");
+          }
+        });
+    return users;
+  }
 }

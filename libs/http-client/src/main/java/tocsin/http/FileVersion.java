@@ -7,15 +7,15 @@ import java.nio.file.attribute.BasicFileAttributes;
 
 /// Detects changes to a file without reading it.
 public final class FileVersion {
-    private FileVersion() {}
+  private FileVersion() {}
 
-    /// The modification time, size and inode. Replacing the file changes at least one of them.
-    public static String of(Path file) {
-        try {
-            var seen = Files.readAttributes(file, BasicFileAttributes.class);
-            return seen.lastModifiedTime() + " " + seen.size() + " " + seen.fileKey();
-        } catch (IOException e) {
-            return "absent";
-        }
+  /// The modification time, size and inode. Replacing the file changes at least one of them.
+  public static String of(Path file) {
+    try {
+      var seen = Files.readAttributes(file, BasicFileAttributes.class);
+      return seen.lastModifiedTime() + " " + seen.size() + " " + seen.fileKey();
+    } catch (IOException e) {
+      return "absent";
     }
+  }
 }

@@ -1,11 +1,5 @@
 package tocsin.http;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.net.ClientIdentity;
-import tocsin.net.ServerTrust;
-import tocsin.net.UnreadableCertificate;
-
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.IDN;
@@ -20,7 +14,6 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SNIServerName;
@@ -28,136 +21,140 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import org.jspecify.annotations.Nullable;
+import tocsin.net.ClientIdentity;
+import tocsin.net.ServerTrust;
+import tocsin.net.UnreadableCertificate;
 
 /// Builds TLS contexts from PEM.
 public final class TlsContexts {
 
-    private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
-    private static final String END = "-----END CERTIFICATE-----";
+  private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
+  private static final String END = "-----END CERTIFICATE-----";
 
-    private TlsContexts() {}
+  private TlsContexts() {}
 
-    /// A context with the configured client certificate, and the configured or the system's CAs.
-    public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {
-        return of(tls, System.getenv());
+  /// A context with the configured client certificate, and the configured or the system's CAs.
+  public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {
+    return of(tls, System.getenv());
+  }
+
+  static SSLContext of(Tls tls, Map<String, String> environment)
+      throws IOException, GeneralSecurityException {
+    SSLContext context = SSLContext.getInstance("TLS");
+    try {
+      context.init(keys(tls), new TrustManager[] {trust(tls, environment)}, null);
+    } catch (GeneralSecurityException e) {
+      // Callers distinguish a file that cannot be read from one with invalid contents.
+      if (e.getCause() instanceof FileSystemException) {
+        throw new RedactedException(String.valueOf(e.getMessage()), e);
+      }
+      throw e;
     }
+    return context;
+  }
 
-    static SSLContext of(Tls tls, Map<String, String> environment)
-            throws IOException, GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance("TLS");
-        try {
-            context.init(keys(tls), new TrustManager[] {trust(tls, environment)}, null);
-        } catch (GeneralSecurityException e) {
-            // Callers distinguish a file that cannot be read from one with invalid contents.
-            if (e.getCause() instanceof FileSystemException) {
-                throw new RedactedException(String.valueOf(e.getMessage()), e);
-            }
-            throw e;
-        }
-        return context;
+  private static KeyManager @Nullable [] keys(Tls tls)
+      throws IOException, GeneralSecurityException {
+    if (tls.certificate().isEmpty() || tls.key().isEmpty()) {
+      return null;
     }
+    List<X509Certificate> chain = Pem.of(tls.certificate().get()).certificates();
+    return new KeyManager[] {new ClientIdentity(Pem.of(tls.key().get()).privateKey(), chain)};
+  }
 
-    private static KeyManager @Nullable [] keys(Tls tls)
-            throws IOException, GeneralSecurityException {
-        if (tls.certificate().isEmpty() || tls.key().isEmpty()) {
-            return null;
-        }
-        List<X509Certificate> chain = Pem.of(tls.certificate().get()).certificates();
-        return new KeyManager[] {new ClientIdentity(Pem.of(tls.key().get()).privateKey(), chain)};
+  private static TrustManager trust(Tls tls, Map<String, String> environment)
+      throws IOException, GeneralSecurityException {
+    if (tls.insecureSkipVerify()) {
+      return new TrustsAll();
     }
-
-    private static TrustManager trust(Tls tls, Map<String, String> environment)
-            throws IOException, GeneralSecurityException {
-        if (tls.insecureSkipVerify()) {
-            return new TrustsAll();
-        }
-        if (tls.ca().isEmpty()) {
-            return new SystemTrust(environment);
-        }
-        List<X509Certificate> authorities = authorities(Pem.of(tls.ca().get()).read());
-        if (authorities.isEmpty()) {
-            throw new GeneralSecurityException("no certificate in the CA's PEM");
-        }
-        return ServerTrust.of(authorities);
+    if (tls.ca().isEmpty()) {
+      return new SystemTrust(environment);
     }
-
-    /// Reads a CA bundle. Like Go, it skips invalid certificates if there is a valid one.
-    static List<X509Certificate> authorities(String pem) throws GeneralSecurityException {
-        var valid = new ArrayList<X509Certificate>();
-        CertificateException failure = null;
-        for (String block : pem.split("(?=" + BEGIN + ")", -1)) {
-            try {
-                valid.addAll(certificates(block));
-            } catch (CertificateException e) {
-                failure = e;
-            }
-        }
-        if (valid.isEmpty() && failure != null) {
-            throw failure;
-        }
-        return valid;
+    List<X509Certificate> authorities = authorities(Pem.of(tls.ca().get()).read());
+    if (authorities.isEmpty()) {
+      throw new GeneralSecurityException("no certificate in the CA's PEM");
     }
+    return ServerTrust.of(authorities);
+  }
 
-    /// The SNI names for a host; none for an IP address. Java's default omits names without a dot,
-    /// such as those of Kubernetes services.
-    public static List<SNIServerName> serverNames(String host) {
-        if (host.contains(":") || host.matches("[0-9.]*")) {
-            return List.of();
-        }
-        String name = IDN.toASCII(host.replaceFirst("\\.$", ""));
-        try {
-            return List.of(new SNIHostName(name));
-        } catch (IllegalArgumentException e) {
-            // Java cannot send a name that is not a valid DNS host name.
-            return List.of();
-        }
+  /// Reads a CA bundle. Like Go, it skips invalid certificates if there is a valid one.
+  static List<X509Certificate> authorities(String pem) throws GeneralSecurityException {
+    var valid = new ArrayList<X509Certificate>();
+    CertificateException failure = null;
+    for (String block : pem.split("(?=" + BEGIN + ")", -1)) {
+      try {
+        valid.addAll(certificates(block));
+      } catch (CertificateException e) {
+        failure = e;
+      }
     }
-
-    /// Parses the certificates in PEM text, skipping other blocks.
-    ///
-    /// @throws GeneralSecurityException if a certificate is invalid
-    public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
-        CertificateFactory factory = CertificateFactory.getInstance("X.509");
-        var certificates = new ArrayList<X509Certificate>();
-        for (int from = pem.indexOf(BEGIN); from >= 0; from = pem.indexOf(BEGIN, from + 1)) {
-            int end = pem.indexOf(END, from);
-            if (end < 0) {
-                throw new CertificateException("a PEM certificate has no END line");
-            }
-            String block = pem.substring(from, end + END.length());
-            var bytes = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
-            try {
-                certificates.add((X509Certificate) factory.generateCertificate(bytes));
-            } catch (CertificateParsingException e) {
-                throw new CertificateException(UnreadableCertificate.explain(e).orElseThrow(), e);
-            }
-        }
-        return List.copyOf(certificates);
+    if (valid.isEmpty() && failure != null) {
+      throw failure;
     }
+    return valid;
+  }
 
-    /// Implements `insecure_skip_verify`.
-    private static final class TrustsAll extends X509ExtendedTrustManager {
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return new X509Certificate[0];
-        }
+  /// The SNI names for a host; none for an IP address. Java's default omits names without a dot,
+  /// such as those of Kubernetes services.
+  public static List<SNIServerName> serverNames(String host) {
+    if (host.contains(":") || host.matches("[0-9.]*")) {
+      return List.of();
     }
+    String name = IDN.toASCII(host.replaceFirst("\\.$", ""));
+    try {
+      return List.of(new SNIHostName(name));
+    } catch (IllegalArgumentException e) {
+      // Java cannot send a name that is not a valid DNS host name.
+      return List.of();
+    }
+  }
+
+  /// Parses the certificates in PEM text, skipping other blocks.
+  ///
+  /// @throws GeneralSecurityException if a certificate is invalid
+  public static List<X509Certificate> certificates(String pem) throws GeneralSecurityException {
+    CertificateFactory factory = CertificateFactory.getInstance("X.509");
+    var certificates = new ArrayList<X509Certificate>();
+    for (int from = pem.indexOf(BEGIN); from >= 0; from = pem.indexOf(BEGIN, from + 1)) {
+      int end = pem.indexOf(END, from);
+      if (end < 0) {
+        throw new CertificateException("a PEM certificate has no END line");
+      }
+      String block = pem.substring(from, end + END.length());
+      var bytes = new ByteArrayInputStream(block.getBytes(StandardCharsets.UTF_8));
+      try {
+        certificates.add((X509Certificate) factory.generateCertificate(bytes));
+      } catch (CertificateParsingException e) {
+        throw new CertificateException(UnreadableCertificate.explain(e).orElseThrow(), e);
+      }
+    }
+    return List.copyOf(certificates);
+  }
+
+  /// Implements `insecure_skip_verify`.
+  private static final class TrustsAll extends X509ExtendedTrustManager {
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
+
+    @Override
+    public void checkClientTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public void checkServerTrusted(X509Certificate[] chain, String type) {}
+
+    @Override
+    public X509Certificate[] getAcceptedIssuers() {
+      return new X509Certificate[0];
+    }
+  }
 }

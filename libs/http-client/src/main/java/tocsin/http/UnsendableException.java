@@ -5,10 +5,10 @@ import java.io.Serial;
 
 /// A request error that a retry cannot fix. The message contains no secret.
 public final class UnsendableException extends IOException {
-    @Serial private static final long serialVersionUID = 1L;
+  @Serial private static final long serialVersionUID = 1L;
 
-    /// Creates the exception.
-    public UnsendableException(String message) {
-        super(message);
-    }
+  /// Creates the exception.
+  public UnsendableException(String message) {
+    super(message);
+  }
 }

@@ -8,20 +8,20 @@ import java.util.stream.Stream;
 /// Explains why Java cannot parse a certificate. The usual cause is an empty issuer, which Go and
 /// OpenSSL accept.
 public final class UnreadableCertificate {
-    private static final int MAX_CAUSES = 20;
+  private static final int MAX_CAUSES = 20;
 
-    private UnreadableCertificate() {}
+  private UnreadableCertificate() {}
 
-    /// The explanation, if such a certificate caused the failure.
-    public static Optional<String> explain(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
-                .filter(CertificateParsingException.class::isInstance)
-                .findFirst()
-                .map(cause ->
-                        "a certificate cannot be read: "
-                                + cause.getMessage()
-                                + ". A self-signed certificate needs a subject, such as a common"
-                                + " name");
-    }
+  /// The explanation, if such a certificate caused the failure.
+  public static Optional<String> explain(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .filter(CertificateParsingException.class::isInstance)
+        .findFirst()
+        .map(cause ->
+            "a certificate cannot be read: "
+                + cause.getMessage()
+                + ". A self-signed certificate needs a subject, such as a common"
+                + " name");
+  }
 }

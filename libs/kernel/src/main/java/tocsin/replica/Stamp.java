@@ -7,26 +7,26 @@ package tocsin.replica;
 ///
 /// Kulkarni et al.: *Logical Physical Clocks and Consistent Snapshots* (2014).
 public record Stamp(long hlc, String member) implements Comparable<Stamp> {
-    private static final int COUNTER_BITS = 16;
+  private static final int COUNTER_BITS = 16;
 
-    /// A stamp of wall time `millis` and a counter of 0 to 65,535.
-    public static Stamp of(long millis, int counter, String member) {
-        return new Stamp((millis << COUNTER_BITS) | counter, member);
-    }
+  /// A stamp of wall time `millis` and a counter of 0 to 65,535.
+  public static Stamp of(long millis, int counter, String member) {
+    return new Stamp((millis << COUNTER_BITS) | counter, member);
+  }
 
-    /// The physical part: milliseconds since 1970.
-    public long millis() {
-        return hlc >>> COUNTER_BITS;
-    }
+  /// The physical part: milliseconds since 1970.
+  public long millis() {
+    return hlc >>> COUNTER_BITS;
+  }
 
-    /// The logical part.
-    public int counter() {
-        return (int) (hlc & 0xffff);
-    }
+  /// The logical part.
+  public int counter() {
+    return (int) (hlc & 0xffff);
+  }
 
-    @Override
-    public int compareTo(Stamp other) {
-        int byTime = Long.compareUnsigned(hlc, other.hlc);
-        return byTime != 0 ? byTime : member.compareTo(other.member);
-    }
+  @Override
+  public int compareTo(Stamp other) {
+    int byTime = Long.compareUnsigned(hlc, other.hlc);
+    return byTime != 0 ? byTime : member.compareTo(other.member);
+  }
 }

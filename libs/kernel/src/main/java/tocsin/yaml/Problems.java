@@ -8,125 +8,121 @@ import java.util.function.UnaryOperator;
 
 /// Collects the problems of configuration files, so that they are reported together.
 public final class Problems {
-    private final List<Problem> problems = new ArrayList<>();
-    private final List<Problem> warnings = new ArrayList<>();
-    private final List<Problem> tolerated = new ArrayList<>();
-    private final List<Problem> recovered = new ArrayList<>();
-    private final List<Problem> advisories = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
+  private final List<Problem> warnings = new ArrayList<>();
+  private final List<Problem> tolerated = new ArrayList<>();
+  private final List<Problem> recovered = new ArrayList<>();
+  private final List<Problem> advisories = new ArrayList<>();
 
-    /// One problem.
-    ///
-    /// @param file the file as the user named it
-    /// @param line the line from 1 on; 0 when it concerns the file as a whole
-    /// @param field the dotted path of the field, empty for none: `route.routes[0].group_wait`
-    /// @param message what is wrong and what was expected
-    public record Problem(String file, int line, String field, String message) {
-        /// Hides the password of any URL that the message quotes.
-        public Problem {
-            message = Quotable.withoutUrlPasswords(message);
-        }
-
-        @Override
-        public String toString() {
-            String place = line > 0 ? file + ":" + line : file;
-            return field.isEmpty() ? place + ": " + message : place + ": " + field + ": " + message;
-        }
+  /// One problem.
+  ///
+  /// @param file the file as the user named it
+  /// @param line the line from 1 on; 0 when it concerns the file as a whole
+  /// @param field the dotted path of the field, empty for none: `route.routes[0].group_wait`
+  /// @param message what is wrong and what was expected
+  public record Problem(String file, int line, String field, String message) {
+    /// Hides the password of any URL that the message quotes.
+    public Problem {
+      message = Quotable.withoutUrlPasswords(message);
     }
 
-    /// Adds a problem at a node.
-    public void add(YamlNode at, String message) {
-        problems.add(new Problem(at.file(), at.line(), at.path(), message));
+    @Override
+    public String toString() {
+      String place = line > 0 ? file + ":" + line : file;
+      return field.isEmpty() ? place + ": " + message : place + ": " + field + ": " + message;
     }
+  }
 
-    /// Adds a problem.
-    public void add(Problem problem) {
-        problems.add(problem);
-    }
+  /// Adds a problem at a node.
+  public void add(YamlNode at, String message) {
+    problems.add(new Problem(at.file(), at.line(), at.path(), message));
+  }
 
-    /// Whether nothing is wrong.
-    public boolean isEmpty() {
-        return problems.isEmpty();
-    }
+  /// Adds a problem.
+  public void add(Problem problem) {
+    problems.add(problem);
+  }
 
-    /// All problems, sorted by file and line.
-    public List<Problem> all() {
-        var sorted = new ArrayList<>(problems);
-        sorted.sort(Comparator.comparing(Problem::file).thenComparingInt(Problem::line));
-        return Collections.unmodifiableList(sorted);
-    }
+  /// Whether nothing is wrong.
+  public boolean isEmpty() {
+    return problems.isEmpty();
+  }
 
-    /// One line for each: `alertmanager.yml:14: route.group_wait: …`.
-    public String report() {
-        var text = new StringBuilder();
-        for (Problem problem : all()) {
-            text.append(problem).append('\n');
-        }
-        return text.toString();
-    }
+  /// All problems, sorted by file and line.
+  public List<Problem> all() {
+    var sorted = new ArrayList<>(problems);
+    sorted.sort(Comparator.comparing(Problem::file).thenComparingInt(Problem::line));
+    return Collections.unmodifiableList(sorted);
+  }
 
-    /// Adds a warning about something valid that is probably not intended.
-    public void warn(Problem warning) {
-        warnings.add(warning);
+  /// One line for each: `alertmanager.yml:14: route.group_wait: …`.
+  public String report() {
+    var text = new StringBuilder();
+    for (Problem problem : all()) {
+      text.append(problem).append('\n');
     }
+    return text.toString();
+  }
 
-    /// Adds a warning at a node.
-    public void warn(YamlNode at, String message) {
-        warn(new Problem(at.file(), at.line(), at.path(), message));
-    }
+  /// Adds a warning about something valid that is probably not intended.
+  public void warn(Problem warning) {
+    warnings.add(warning);
+  }
 
-    /// Adds a warning about something that earlier releases accepted in silence. It is not among
-    /// the [#warnings], so that a strict check still passes.
-    public void advise(YamlNode at, String message) {
-        advisories.add(new Problem(at.file(), at.line(), at.path(), message));
-    }
+  /// Adds a warning at a node.
+  public void warn(YamlNode at, String message) {
+    warn(new Problem(at.file(), at.line(), at.path(), message));
+  }
 
-    /// The warnings added by [#advise], sorted by file and line.
-    public List<Problem> advisories() {
-        return advisories.stream()
-                .distinct()
-                .sorted(Comparator.comparing(Problem::file).thenComparingInt(Problem::line))
-                .toList();
-    }
+  /// Adds a warning about something that earlier releases accepted in silence. It is not among the
+  /// [#warnings], so that a strict check still passes.
+  public void advise(YamlNode at, String message) {
+    advisories.add(new Problem(at.file(), at.line(), at.path(), message));
+  }
 
-    /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
-    /// check, and is only a warning to the server.
-    public void tolerate(YamlNode at, String message) {
-        var problem = new Problem(at.file(), at.line(), at.path(), message);
-        tolerated.add(problem);
-        warnings.add(problem);
-    }
+  /// The warnings added by [#advise], sorted by file and line.
+  public List<Problem> advisories() {
+    return advisories.stream()
+        .distinct()
+        .sorted(Comparator.comparing(Problem::file).thenComparingInt(Problem::line))
+        .toList();
+  }
 
-    /// Adds an error that a reader has worked around, as by skipping a part of the file. It is a
-    /// warning, and fails only a strict check.
-    public void recover(Problem error) {
-        recovered.add(error);
-        warnings.add(error);
-    }
+  /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
+  /// check, and is only a warning to the server.
+  public void tolerate(YamlNode at, String message) {
+    var problem = new Problem(at.file(), at.line(), at.path(), message);
+    tolerated.add(problem);
+    warnings.add(problem);
+  }
 
-    /// The errors added by [#recover].
-    public List<Problem> recovered() {
-        return List.copyOf(recovered);
-    }
+  /// Adds an error that a reader has worked around, as by skipping a part of the file. It is a
+  /// warning, and fails only a strict check.
+  public void recover(Problem error) {
+    recovered.add(error);
+    warnings.add(error);
+  }
 
-    /// The warnings, including the tolerated mistakes and the recovered errors.
-    public List<Problem> warnings() {
-        return List.copyOf(warnings);
-    }
+  /// The errors added by [#recover].
+  public List<Problem> recovered() {
+    return List.copyOf(recovered);
+  }
 
-    /// Rewrites the messages collected so far, to remove secrets from them.
-    public void redact(UnaryOperator<String> redaction) {
-        for (List<Problem> list : List.of(problems, warnings, tolerated, recovered, advisories)) {
-            list.replaceAll(each ->
-                    new Problem(
-                            each.file(),
-                            each.line(),
-                            each.field(),
-                            redaction.apply(each.message())));
-        }
-    }
+  /// The warnings, including the tolerated mistakes and the recovered errors.
+  public List<Problem> warnings() {
+    return List.copyOf(warnings);
+  }
 
-    /// The mistakes added by [#tolerate].
-    public List<Problem> tolerated() {
-        return List.copyOf(tolerated);
+  /// Rewrites the messages collected so far, to remove secrets from them.
+  public void redact(UnaryOperator<String> redaction) {
+    for (List<Problem> list : List.of(problems, warnings, tolerated, recovered, advisories)) {
+      list.replaceAll(each ->
+          new Problem(each.file(), each.line(), each.field(), redaction.apply(each.message())));
     }
+  }
+
+  /// The mistakes added by [#tolerate].
+  public List<Problem> tolerated() {
+    return List.copyOf(tolerated);
+  }
 }

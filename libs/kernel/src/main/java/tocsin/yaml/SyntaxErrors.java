@@ -1,68 +1,68 @@
 package tocsin.yaml;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
 import org.snakeyaml.engine.v2.exceptions.ReaderException;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-
 /// Turns the parser's exceptions into problems that name the line and the likely cause. The line is
 /// never quoted, because it may hold a secret.
 final class SyntaxErrors {
-    private static final Pattern UNQUOTED_TEMPLATE = Pattern.compile("(^|[:-]\\s)\\s*\\{\\{");
+  private static final Pattern UNQUOTED_TEMPLATE = Pattern.compile("(^|[:-]\\s)\\s*\\{\\{");
 
-    private static final Pattern UNDEFINED = Pattern.compile("found undefined (alias|tag handle)");
+  private static final Pattern UNDEFINED = Pattern.compile("found undefined (alias|tag handle)");
 
-    private SyntaxErrors() {}
+  private SyntaxErrors() {}
 
-    static Problems.Problem describe(
-            String file, String text, int linesBefore, YamlEngineException error) {
-        int line = 0;
-        String cause = String.valueOf(error.getMessage());
-        if (error instanceof MarkedYamlEngineException marked) {
-            line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
-            cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), linesBefore, marked);
-        } else if (error instanceof ReaderException unreadable) {
-            int c = unreadable.getCodePoint();
-            line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();
-            cause = "the control character U+%04X is not allowed".formatted(c);
-        }
-        return new Problems.Problem(file, linesBefore + line, "", "not valid YAML: " + cause);
+  static Problems.Problem describe(
+      String file, String text, int linesBefore, YamlEngineException error) {
+    int line = 0;
+    String cause = String.valueOf(error.getMessage());
+    if (error instanceof MarkedYamlEngineException marked) {
+      line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
+      cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), linesBefore, marked);
+    } else if (error instanceof ReaderException unreadable) {
+      int c = unreadable.getCodePoint();
+      line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();
+      cause = "the control character U+%04X is not allowed".formatted(c);
     }
+    return new Problems.Problem(file, linesBefore + line, "", "not valid YAML: " + cause);
+  }
 
-    /// The parser quotes the name of an alias or tag, which is how it reads a secret that starts
-    /// with `*` or `!`.
-    private static String cause(String line, int linesBefore, MarkedYamlEngineException error) {
-        String problem = String.valueOf(error.getProblem());
-        Matcher undefined = UNDEFINED.matcher(problem);
-        return undefined.lookingAt() && Quotable.setsSecret(line)
-                ? undefined.group() + "; a text that begins with * or ! needs quotes"
-                : problem + hint(line, linesBefore, error);
-    }
+  /// The parser quotes the name of an alias or tag, which is how it reads a secret that starts with
+  /// `*` or `!`.
+  private static String cause(String line, int linesBefore, MarkedYamlEngineException error) {
+    String problem = String.valueOf(error.getProblem());
+    Matcher undefined = UNDEFINED.matcher(problem);
+    return undefined.lookingAt() && Quotable.setsSecret(line)
+        ? undefined.group() + "; a text that begins with * or ! needs quotes"
+        : problem + hint(line, linesBefore, error);
+  }
 
-    private static String hint(String line, int linesBefore, MarkedYamlEngineException error) {
-        String problem = String.valueOf(error.getProblem());
-        if (problem.contains("escape")) {
-            return "; use single quotes, or double the backslash";
-        }
-        if (UNQUOTED_TEMPLATE.matcher(line).find()) {
-            return "; a text that begins with {{ needs quotes";
-        }
-        if (line.contains("\u00a0")) {
-            return "; the line contains a no-break space (U+00A0)";
-        }
-        if (problem.startsWith("mapping values")) {
-            return "; check the indentation, and quote a text that contains \": \"";
-        }
-        return error.getContextMark()
-                .filter(_ -> error.getContext() != null)
-                .map(mark ->
-                        " ("
-                                + error.getContext()
-                                + " that starts on line "
-                                + (linesBefore + mark.getLine() + 1)
-                                + ")")
-                .orElse("");
+  private static String hint(String line, int linesBefore, MarkedYamlEngineException error) {
+    String problem = String.valueOf(error.getProblem());
+    if (problem.contains("escape")) {
+      return "; use single quotes, or double the backslash";
     }
+    if (UNQUOTED_TEMPLATE.matcher(line).find()) {
+      return "; a text that begins with {{ needs quotes";
+    }
+    if (line.contains("\u00a0")) {
+      return "; the line contains a no-break space (U+00A0)";
+    }
+    if (problem.startsWith("mapping values")) {
+      return "; check the indentation, and quote a text that contains \": \"";
+    }
+    return error
+        .getContextMark()
+        .filter(_ -> error.getContext() != null)
+        .map(mark ->
+            " ("
+                + error.getContext()
+                + " that starts on line "
+                + (linesBefore + mark.getLine() + 1)
+                + ")")
+        .orElse("");
+  }
 }

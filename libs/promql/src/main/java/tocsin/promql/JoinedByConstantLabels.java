@@ -1,17 +1,16 @@
 package tocsin.promql;
 
-import tocsin.labels.Labels;
-import tocsin.labels.Matcher;
-import tocsin.promql.source.CancellationCheck;
-import tocsin.promql.source.SeriesSource;
-import tocsin.promql.source.SourceException;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
+import tocsin.promql.source.CancellationCheck;
+import tocsin.promql.source.SeriesSource;
+import tocsin.promql.source.SourceException;
 
 /// Reads series that differ only in constant labels as one.
 ///
@@ -20,84 +19,82 @@ import java.util.function.Predicate;
 ///
 /// @param isRecorded whether a rule writes the metric of this name
 public record JoinedByConstantLabels(
-        SeriesSource stored, Labels constant, Predicate<String> isRecorded)
-        implements SeriesSource {
+    SeriesSource stored, Labels constant, Predicate<String> isRecorded) implements SeriesSource {
 
-    @Override
-    public Selector prepare(List<Matcher> matchers) {
-        return new Joining(stored.prepare(matchers));
+  @Override
+  public Selector prepare(List<Matcher> matchers) {
+    return new Joining(stored.prepare(matchers));
+  }
+
+  @Override
+  public OptionalLong revision() {
+    return stored.revision();
+  }
+
+  @Override
+  public long oldestChange(long revision, long fromExclusive) {
+    return stored.oldestChange(revision, fromExclusive);
+  }
+
+  /// As a rule, all series of a selector have all constant labels, or none has any.
+  private boolean areAlike(List<Series> selected) {
+    Labels first = constant.sharedWith(selected.getFirst().labels());
+    return selected.stream().allMatch(each -> constant.sharedWith(each.labels()).equals(first));
+  }
+
+  private List<Series> join(List<Series> selected) {
+    var groups = new LinkedHashMap<Labels, List<Series>>();
+    for (Series series : selected) {
+      groups.computeIfAbsent(series.labels().minus(constant), _ -> new ArrayList<>(2)).add(series);
+    }
+    return groups.values().stream()
+        .map(parts -> parts.size() == 1 ? parts.getFirst() : joined(parts))
+        .sorted(Comparator.comparing(Series::labels))
+        .toList();
+  }
+
+  private Series joined(List<Series> parts) {
+    Comparator<Series> fewerLabels = Comparator.comparingInt(each -> each.labels().size());
+    boolean recorded = isRecorded.test(parts.getFirst().labels().get(Labels.METRIC_NAME));
+    parts.sort(recorded ? fewerLabels : fewerLabels.reversed());
+    return new JoinedSeries(parts.getFirst().labels(), parts);
+  }
+
+  /// Serves one plan, and so one thread at a time.
+  private final class Joining implements Selector {
+    private final Selector selector;
+    private Selection input = Selection.EMPTY;
+    private Selection output = Selection.EMPTY;
+
+    Joining(Selector selector) {
+      this.selector = selector;
     }
 
     @Override
-    public OptionalLong revision() {
-        return stored.revision();
+    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
+    public Selection select(
+        long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
+        throws SourceException {
+      Selection now = selector.select(fromExclusive, toInclusive, cancellationCheck);
+      if (now != input) {
+        cancellationCheck.spend(now.series().size());
+        output =
+            now.series().size() < 2 || areAlike(now.series())
+                ? now
+                : new Selection(join(now.series()), now.warnings());
+        input = now;
+      }
+      return output;
     }
 
     @Override
-    public long oldestChange(long revision, long fromExclusive) {
-        return stored.oldestChange(revision, fromExclusive);
+    public boolean isOutdated() {
+      return selector.isOutdated();
     }
 
-    /// As a rule, all series of a selector have all constant labels, or none has any.
-    private boolean areAlike(List<Series> selected) {
-        Labels first = constant.sharedWith(selected.getFirst().labels());
-        return selected.stream().allMatch(each -> constant.sharedWith(each.labels()).equals(first));
+    @Override
+    public void close() {
+      selector.close();
     }
-
-    private List<Series> join(List<Series> selected) {
-        var groups = new LinkedHashMap<Labels, List<Series>>();
-        for (Series series : selected) {
-            groups.computeIfAbsent(series.labels().minus(constant), _ -> new ArrayList<>(2))
-                    .add(series);
-        }
-        return groups.values().stream()
-                .map(parts -> parts.size() == 1 ? parts.getFirst() : joined(parts))
-                .sorted(Comparator.comparing(Series::labels))
-                .toList();
-    }
-
-    private Series joined(List<Series> parts) {
-        Comparator<Series> fewerLabels = Comparator.comparingInt(each -> each.labels().size());
-        boolean recorded = isRecorded.test(parts.getFirst().labels().get(Labels.METRIC_NAME));
-        parts.sort(recorded ? fewerLabels : fewerLabels.reversed());
-        return new JoinedSeries(parts.getFirst().labels(), parts);
-    }
-
-    /// Serves one plan, and so one thread at a time.
-    private final class Joining implements Selector {
-        private final Selector selector;
-        private Selection input = Selection.EMPTY;
-        private Selection output = Selection.EMPTY;
-
-        Joining(Selector selector) {
-            this.selector = selector;
-        }
-
-        @Override
-        @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-        public Selection select(
-                long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
-                throws SourceException {
-            Selection now = selector.select(fromExclusive, toInclusive, cancellationCheck);
-            if (now != input) {
-                cancellationCheck.spend(now.series().size());
-                output =
-                        now.series().size() < 2 || areAlike(now.series())
-                                ? now
-                                : new Selection(join(now.series()), now.warnings());
-                input = now;
-            }
-            return output;
-        }
-
-        @Override
-        public boolean isOutdated() {
-            return selector.isOutdated();
-        }
-
-        @Override
-        public void close() {
-            selector.close();
-        }
-    }
+  }
 }

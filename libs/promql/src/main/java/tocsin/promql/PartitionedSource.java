@@ -7,11 +7,11 @@ import tocsin.promql.source.SeriesSource;
 /// part need not have the scope's label.
 
 public interface PartitionedSource extends SeriesSource {
-    /// The series of a scope.
-    SeriesSource partOf(Scope scope);
+  /// The series of a scope.
+  SeriesSource partOf(Scope scope);
 
-    /// Whether the series of a part have the scope's label all the same.
-    default boolean hasScopeLabel() {
-        return false;
-    }
+  /// Whether the series of a part have the scope's label all the same.
+  default boolean hasScopeLabel() {
+    return false;
+  }
 }

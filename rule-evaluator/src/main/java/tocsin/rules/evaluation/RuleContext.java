@@ -1,5 +1,7 @@
 package tocsin.rules.evaluation;
 
+import java.util.List;
+import java.util.concurrent.Executor;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
 import tocsin.replica.Replication;
@@ -31,149 +33,142 @@ import tocsin.rules.state.StoredAlerts;
 import tocsin.rules.state.Tick;
 import tocsin.rules.time.RuleTiming;
 
-import java.util.List;
-import java.util.concurrent.Executor;
-
 /// The services that all groups share.
 ///
 /// @param io runs blocking work
 /// @param self this member's name
 /// @param permits limits the rules that run concurrently with another of their group
 public record RuleContext(
-        EventLoop loop,
-        Executor io,
-        RuleTasks tasks,
-        String self,
-        CurrentSettings config,
-        RuleTiming timing,
-        Expressions expressions,
-        SampleSink samples,
-        AlertSink alerts,
-        TemplateExpander templates,
-        AlertingRules alerting,
-        StoredAlerts stored,
-        RivalChanges rivals,
-        GroupProgress progress,
-        Permits permits,
-        TeamQueries teamQueries,
-        RuleMemory memory,
-        EvaluationMetrics metrics) {
-    /// Opens the replicated maps of alerts and progress. Call it on the rules loop.
-    public static RuleContext open(
-            RuleDependencies dependencies, RuleSettings settings, MemoryBudget budget) {
-        EventLoop loop = dependencies.loop();
-        Replication replication = dependencies.replication();
-        var memory = new RuleMemory(budget);
-        var stateMap = replication.open(new RuleStateSchema(), loop);
-        var timelineMap = replication.open(new AlertTimelineSchema(), loop);
-        memory.track(stateMap);
-        memory.trackTimelines(timelineMap);
-        var ledgerMap = replication.open(new LedgerSchema(), loop);
-        memory.trackLedger(ledgerMap);
-        var ledger = new SentIncidents(ledgerMap);
-        var states = new RuleStates(stateMap, loop);
-        var timelines = new AlertTimelines(timelineMap, loop::now);
-        var config = new CurrentSettings(settings);
-        return new RuleContext(
-                loop,
-                dependencies.io(),
-                new RuleTasks(loop, dependencies.io()),
-                dependencies.ownership().self(),
-                config,
-                RuleTiming.DEFAULT,
-                dependencies.expressions(),
-                dependencies.samples(),
-                dependencies.alerts(),
-                dependencies.templates(),
-                new AlertingRules(states, timelines, ledger, memory, config::settings),
-                new StoredAlerts(states, timelines, ledger),
-                new RivalChanges(
-                        dependencies.ownership().self(),
-                        loop::now,
-                        stateMap,
-                        timelineMap,
-                        ledgerMap),
-                new GroupProgress(
-                        replication.open(new RuleGroupSchema(), loop),
-                        replication.open(new GroupCheckpointSchema(), loop),
-                        replication.open(new RulesVersionSchema(), loop),
-                        loop::now),
-                new Permits(config),
-                new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
-                memory,
-                new EvaluationMetrics(dependencies.metrics().registry(), loop::monotonicNanos));
+    EventLoop loop,
+    Executor io,
+    RuleTasks tasks,
+    String self,
+    CurrentSettings config,
+    RuleTiming timing,
+    Expressions expressions,
+    SampleSink samples,
+    AlertSink alerts,
+    TemplateExpander templates,
+    AlertingRules alerting,
+    StoredAlerts stored,
+    RivalChanges rivals,
+    GroupProgress progress,
+    Permits permits,
+    TeamQueries teamQueries,
+    RuleMemory memory,
+    EvaluationMetrics metrics) {
+  /// Opens the replicated maps of alerts and progress. Call it on the rules loop.
+  public static RuleContext open(
+      RuleDependencies dependencies, RuleSettings settings, MemoryBudget budget) {
+    EventLoop loop = dependencies.loop();
+    Replication replication = dependencies.replication();
+    var memory = new RuleMemory(budget);
+    var stateMap = replication.open(new RuleStateSchema(), loop);
+    var timelineMap = replication.open(new AlertTimelineSchema(), loop);
+    memory.track(stateMap);
+    memory.trackTimelines(timelineMap);
+    var ledgerMap = replication.open(new LedgerSchema(), loop);
+    memory.trackLedger(ledgerMap);
+    var ledger = new SentIncidents(ledgerMap);
+    var states = new RuleStates(stateMap, loop);
+    var timelines = new AlertTimelines(timelineMap, loop::now);
+    var config = new CurrentSettings(settings);
+    return new RuleContext(
+        loop,
+        dependencies.io(),
+        new RuleTasks(loop, dependencies.io()),
+        dependencies.ownership().self(),
+        config,
+        RuleTiming.DEFAULT,
+        dependencies.expressions(),
+        dependencies.samples(),
+        dependencies.alerts(),
+        dependencies.templates(),
+        new AlertingRules(states, timelines, ledger, memory, config::settings),
+        new StoredAlerts(states, timelines, ledger),
+        new RivalChanges(
+            dependencies.ownership().self(), loop::now, stateMap, timelineMap, ledgerMap),
+        new GroupProgress(
+            replication.open(new RuleGroupSchema(), loop),
+            replication.open(new GroupCheckpointSchema(), loop),
+            replication.open(new RulesVersionSchema(), loop),
+            loop::now),
+        new Permits(config),
+        new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),
+        memory,
+        new EvaluationMetrics(dependencies.metrics().registry(), loop::monotonicNanos));
+  }
+
+  /// A group with the current settings and storages.
+  public RuleGroup group(RuleGroupSpec spec, List<Rule> rules, boolean shadow) {
+    return new RuleGroup(spec, rules, settings(), storageOf(spec, shadow), shadow);
+  }
+
+  /// Where a group reads and writes now.
+  public RuleGroup.Storage storageOf(RuleGroupSpec spec, boolean shadow) {
+    return new RuleGroup.Storage(expressions.expressionsOf(spec), sinkOf(spec, shadow));
+  }
+
+  /// Where a group's results go now. In shadow mode, another rule engine writes the same series to
+  /// a remote storage.
+  SampleSink sinkOf(RuleGroupSpec spec, boolean shadow) {
+    SampleSink sink = samples.sinkOf(spec);
+    return shadow && sink.isShared() && !(sink instanceof ReplicatedSink)
+        ? DiscardedResults.INSTANCE
+        : sink;
+  }
+
+  /// Keeps a rule's firing alerts from expiring while it has no new result.
+  public void resendFiring(RuleGroup group, Rule rule, Tick tick) {
+    send(List.of(alerting.keepAlive(group, rule, tick, true)));
+  }
+
+  public void send(List<AlertBatch> batches) {
+    List<AlertBatch> live = batches.stream().filter(batch -> !batch.isShadow()).toList();
+    live.forEach(batch -> metrics.missedIncidents(batch.missed()));
+    AlertBatch.send(live, alerts);
+  }
+
+  public RuleSettings settings() {
+    return config.settings;
+  }
+
+  /// The current settings. Replaced on the rules loop, and read from any thread.
+  public static final class CurrentSettings {
+    private volatile RuleSettings settings;
+
+    CurrentSettings(RuleSettings settings) {
+      this.settings = settings;
     }
 
-    /// A group with the current settings and storages.
-    public RuleGroup group(RuleGroupSpec spec, List<Rule> rules, boolean shadow) {
-        return new RuleGroup(spec, rules, settings(), storageOf(spec, shadow), shadow);
+    RuleSettings settings() {
+      return settings;
     }
 
-    /// Where a group reads and writes now.
-    public RuleGroup.Storage storageOf(RuleGroupSpec spec, boolean shadow) {
-        return new RuleGroup.Storage(expressions.expressionsOf(spec), sinkOf(spec, shadow));
+    public void use(RuleSettings other) {
+      settings = other;
+    }
+  }
+
+  /// Counts concurrently evaluated rules against the limit. Confined to the rules loop.
+  public static final class Permits {
+    private final CurrentSettings config;
+    private int taken;
+
+    Permits(CurrentSettings config) {
+      this.config = config;
     }
 
-    /// Where a group's results go now. In shadow mode, another rule engine writes the same series
-    /// to a remote storage.
-    SampleSink sinkOf(RuleGroupSpec spec, boolean shadow) {
-        SampleSink sink = samples.sinkOf(spec);
-        return shadow && sink.isShared() && !(sink instanceof ReplicatedSink)
-                ? DiscardedResults.INSTANCE
-                : sink;
+    boolean take() {
+      if (taken >= config.settings.operation().concurrency()) {
+        return false;
+      }
+      taken++;
+      return true;
     }
 
-    /// Keeps a rule's firing alerts from expiring while it has no new result.
-    public void resendFiring(RuleGroup group, Rule rule, Tick tick) {
-        send(List.of(alerting.keepAlive(group, rule, tick, true)));
+    void giveBack() {
+      taken--;
     }
-
-    public void send(List<AlertBatch> batches) {
-        List<AlertBatch> live = batches.stream().filter(batch -> !batch.isShadow()).toList();
-        live.forEach(batch -> metrics.missedIncidents(batch.missed()));
-        AlertBatch.send(live, alerts);
-    }
-
-    public RuleSettings settings() {
-        return config.settings;
-    }
-
-    /// The current settings. Replaced on the rules loop, and read from any thread.
-    public static final class CurrentSettings {
-        private volatile RuleSettings settings;
-
-        CurrentSettings(RuleSettings settings) {
-            this.settings = settings;
-        }
-
-        RuleSettings settings() {
-            return settings;
-        }
-
-        public void use(RuleSettings other) {
-            settings = other;
-        }
-    }
-
-    /// Counts concurrently evaluated rules against the limit. Confined to the rules loop.
-    public static final class Permits {
-        private final CurrentSettings config;
-        private int taken;
-
-        Permits(CurrentSettings config) {
-            this.config = config;
-        }
-
-        boolean take() {
-            if (taken >= config.settings.operation().concurrency()) {
-                return false;
-            }
-            taken++;
-            return true;
-        }
-
-        void giveBack() {
-            taken--;
-        }
-    }
+  }
 }

@@ -1,19 +1,16 @@
 package tocsin.rules.evaluation;
 
+import java.util.Collection;
+import java.util.List;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 import tocsin.rules.SampleSink.Sample;
 
-import java.util.Collection;
-import java.util.List;
-
 /// Creates stale markers.
 final class StaleMarkers {
-    private StaleMarkers() {}
+  private StaleMarkers() {}
 
-    static List<Sample> of(Collection<Labels> series, long atMillis) {
-        return series.stream()
-                .map(labels -> new Sample(labels, atMillis, StaleMarker.VALUE))
-                .toList();
-    }
+  static List<Sample> of(Collection<Labels> series, long atMillis) {
+    return series.stream().map(labels -> new Sample(labels, atMillis, StaleMarker.VALUE)).toList();
+  }
 }

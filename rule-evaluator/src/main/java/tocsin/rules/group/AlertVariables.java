@@ -10,22 +10,22 @@ import java.util.function.Supplier;
 ///
 /// @param activeAt empty in labels, which decide what alert it is
 public record AlertVariables(
-        String expression, Duration holdFor, Duration interval, Optional<Instant> activeAt) {
-    private static final ScopedValue<AlertVariables> BOUND = ScopedValue.newInstance();
-    private static final AlertVariables NONE =
-            new AlertVariables("", Duration.ZERO, Duration.ZERO, Optional.empty());
+    String expression, Duration holdFor, Duration interval, Optional<Instant> activeAt) {
+  private static final ScopedValue<AlertVariables> BOUND = ScopedValue.newInstance();
+  private static final AlertVariables NONE =
+      new AlertVariables("", Duration.ZERO, Duration.ZERO, Optional.empty());
 
-    public static AlertVariables current() {
-        return BOUND.orElse(NONE);
-    }
+  public static AlertVariables current() {
+    return BOUND.orElse(NONE);
+  }
 
-    /// Whether a template may read `activeAt`.
-    public static boolean readsActiveAt(String template) {
-        return template.contains("$activeAt") || template.contains(".ActiveAt");
-    }
+  /// Whether a template may read `activeAt`.
+  public static boolean readsActiveAt(String template) {
+    return template.contains("$activeAt") || template.contains(".ActiveAt");
+  }
 
-    /// Expands a template with these variables.
-    public String during(Supplier<String> expansion) {
-        return ScopedValue.where(BOUND, this).call(expansion::get);
-    }
+  /// Expands a template with these variables.
+  public String during(Supplier<String> expansion) {
+    return ScopedValue.where(BOUND, this).call(expansion::get);
+  }
 }

@@ -1,5 +1,8 @@
 package tocsin.rules.schedule;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import tocsin.loop.VirtualLoop;
 import tocsin.memory.MemoryBudget;
 import tocsin.rules.RuleDependencies;
@@ -12,52 +15,46 @@ import tocsin.rules.group.Rule;
 import tocsin.rules.state.LateSamples;
 import tocsin.rules.state.Tick;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-
 /// Evaluates groups at times that the caller chooses, for rule unit tests. Confined to one thread.
 public final class RuleBench {
-    private final VirtualLoop loop;
-    private final RuleContext context;
-    private final List<GroupEvaluator> groups;
+  private final VirtualLoop loop;
+  private final RuleContext context;
+  private final List<GroupEvaluator> groups;
 
-    /// Compiles groups, which are evaluated in the given order.
-    ///
-    /// @param loop the same loop as in `dependencies`
-    /// @param dependencies must have an executor that runs tasks immediately
-    public RuleBench(
-            VirtualLoop loop,
-            RuleDependencies dependencies,
-            RuleSettings settings,
-            List<RuleGroupSpec> specs) {
-        this.loop = loop;
-        this.context = RuleContext.open(dependencies, settings, MemoryBudget.unlimited());
-        this.groups =
-                specs.stream()
-                        .map(spec ->
-                                context.group(
-                                        spec,
-                                        Rule.compile(
-                                                spec,
-                                                dependencies.expressions().expressionsOf(spec)),
-                                        false))
-                        .map(group -> new GroupEvaluator(group, context, LateSamples.NONE))
-                        .toList();
-    }
+  /// Compiles groups, which are evaluated in the given order.
+  ///
+  /// @param loop the same loop as in `dependencies`
+  /// @param dependencies must have an executor that runs tasks immediately
+  public RuleBench(
+      VirtualLoop loop,
+      RuleDependencies dependencies,
+      RuleSettings settings,
+      List<RuleGroupSpec> specs) {
+    this.loop = loop;
+    this.context = RuleContext.open(dependencies, settings, MemoryBudget.unlimited());
+    this.groups =
+        specs.stream()
+            .map(spec ->
+                context.group(
+                    spec,
+                    Rule.compile(spec, dependencies.expressions().expressionsOf(spec)),
+                    false))
+            .map(group -> new GroupEvaluator(group, context, LateSamples.NONE))
+            .toList();
+  }
 
-    /// Evaluates all groups in order at one time, ignoring their intervals.
-    public void evaluate(Instant at) {
-        for (GroupEvaluator group : groups) {
-            group.evaluate(Tick.inTime(at, true), _ -> true, _ -> {});
-            loop.settle();
-        }
+  /// Evaluates all groups in order at one time, ignoring their intervals.
+  public void evaluate(Instant at) {
+    for (GroupEvaluator group : groups) {
+      group.evaluate(Tick.inTime(at, true), _ -> true, _ -> {});
+      loop.settle();
     }
+  }
 
-    /// The current state of the groups.
-    public List<RuleGroupView> groups() {
-        return groups.stream()
-                .map(each -> GroupViews.of(each, each.group().key(), Optional.empty(), context))
-                .toList();
-    }
+  /// The current state of the groups.
+  public List<RuleGroupView> groups() {
+    return groups.stream()
+        .map(each -> GroupViews.of(each, each.group().key(), Optional.empty(), context))
+        .toList();
+  }
 }

@@ -1,5 +1,6 @@
 package tocsin.rules.schedule;
 
+import java.util.List;
 import tocsin.replica.MapSchema;
 import tocsin.rules.RuleGroupSchema;
 import tocsin.rules.RuleStateSchema;
@@ -13,25 +14,23 @@ import tocsin.rules.replicated.MemberStatusSchema;
 import tocsin.rules.replicated.RewindStatusSchema;
 import tocsin.rules.replicated.RulesVersionSchema;
 
-import java.util.List;
-
 /// The replicated maps that rule evaluation uses.
 public final class RuleMaps {
-    private RuleMaps() {}
+  private RuleMaps() {}
 
-    /// Their schemas, for reading stored entries without starting a [RuleManager].
-    public static List<MapSchema<?, ?>> schemas() {
-        return List.of(
-                new RuleStateSchema(),
-                new RuleGroupSchema(),
-                new GroupPlaceSchema(),
-                new MemberStatusSchema(),
-                new GroupAssignmentSchema(),
-                new GroupCheckpointSchema(),
-                new AlertTimelineSchema(),
-                new LedgerSchema(),
-                new RewindStatusSchema(),
-                new LagStartSchema(),
-                new RulesVersionSchema());
-    }
+  /// Their schemas, for reading stored entries without starting a [RuleManager].
+  public static List<MapSchema<?, ?>> schemas() {
+    return List.of(
+        new RuleStateSchema(),
+        new RuleGroupSchema(),
+        new GroupPlaceSchema(),
+        new MemberStatusSchema(),
+        new GroupAssignmentSchema(),
+        new GroupCheckpointSchema(),
+        new AlertTimelineSchema(),
+        new LedgerSchema(),
+        new RewindStatusSchema(),
+        new LagStartSchema(),
+        new RulesVersionSchema());
+  }
 }

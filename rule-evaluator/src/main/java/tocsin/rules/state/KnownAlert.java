@@ -1,10 +1,9 @@
 package tocsin.rules.state;
 
-import tocsin.labels.Labels;
-import tocsin.rules.AlertState;
-
 import java.time.Instant;
 import java.util.Optional;
+import tocsin.labels.Labels;
+import tocsin.rules.AlertState;
 
 /// An alert that a rule's next result may continue.
 ///
@@ -13,8 +12,8 @@ import java.util.Optional;
 /// @param sentUntil the end of the last incident that its receivers got: [Instant#MAX] while that
 ///   is open, and [Instant#MIN] if there is none
 public record KnownAlert(
-        Labels labels, Labels result, Optional<AlertState> state, Instant sentUntil) {
-    public KnownAlert {
-        state = state.filter(known -> !(known instanceof AlertState.Resolved));
-    }
+    Labels labels, Labels result, Optional<AlertState> state, Instant sentUntil) {
+  public KnownAlert {
+    state = state.filter(known -> !(known instanceof AlertState.Resolved));
+  }
 }

@@ -1,16 +1,15 @@
 package tocsin.storage.block;
 
-import tocsin.storage.Ulid;
-
 import java.time.Instant;
 import java.util.random.RandomGenerator;
+import tocsin.storage.Ulid;
 
 /// Generates block names.
 public final class BlockNames {
-    private BlockNames() {}
+  private BlockNames() {}
 
-    /// Returns a unique name that sorts by time.
-    public static String next(Instant now, RandomGenerator random) {
-        return Ulid.next(now.toEpochMilli(), random);
-    }
+  /// Returns a unique name that sorts by time.
+  public static String next(Instant now, RandomGenerator random) {
+    return Ulid.next(now.toEpochMilli(), random);
+  }
 }

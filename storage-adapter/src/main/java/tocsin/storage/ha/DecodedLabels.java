@@ -4,30 +4,30 @@ import tocsin.labels.Labels;
 
 /// Lets a [ReplicaFilter] work on labels that are already decoded.
 final class DecodedLabels implements ReplicaFilter.SeriesLabels {
-    private Labels current;
+  private Labels current;
 
-    DecodedLabels(Labels series) {
-        current = series;
-    }
+  DecodedLabels(Labels series) {
+    current = series;
+  }
 
-    @Override
-    public Labels decoded() {
-        return current;
-    }
+  @Override
+  public Labels decoded() {
+    return current;
+  }
 
-    @Override
-    public String value(String name) {
-        return current.get(name);
-    }
+  @Override
+  public String value(String name) {
+    return current.get(name);
+  }
 
-    @Override
-    public void remove(String name) {
-        current = current.toBuilder().set(name, "").build();
-    }
+  @Override
+  public void remove(String name) {
+    current = current.toBuilder().set(name, "").build();
+  }
 
-    @Override
-    public void shorten(String name, int characters) {
-        String value = current.get(name);
-        current = current.with(name, value.substring(0, value.length() - characters));
-    }
+  @Override
+  public void shorten(String name, int characters) {
+    String value = current.get(name);
+    current = current.with(name, value.substring(0, value.length() - characters));
+  }
 }

@@ -2,22 +2,6 @@ package tocsin.storage.ha;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import tocsin.cluster.PeerChannel;
-import tocsin.labels.Labels;
-import tocsin.labels.Scope;
-import tocsin.loop.EventLoop;
-import tocsin.reason.Reason;
-import tocsin.replica.ReplicatedMap;
-import tocsin.replica.Replication;
-import tocsin.rules.SampleSink;
-import tocsin.storage.ha.ReplicaTargets.Scrape;
-import tocsin.storage.head.RefusedSeriesException;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +13,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tocsin.cluster.PeerChannel;
+import tocsin.labels.Labels;
+import tocsin.labels.Scope;
+import tocsin.loop.EventLoop;
+import tocsin.reason.Reason;
+import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Replication;
+import tocsin.rules.SampleSink;
+import tocsin.storage.ha.ReplicaTargets.Scrape;
+import tocsin.storage.head.RefusedSeriesException;
 
 /// Elects one replica of each Prometheus pair, and shares the result with the other members.
 /// Thread-safe.
@@ -42,434 +39,429 @@ import java.util.function.UnaryOperator;
 /// of the [DefaultReplicaLabels] may be agents with targets of their own, so a standby's sample is
 /// dropped only if [ReplicaTargets] finds it redundant.
 public final class HaTracker {
-    private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
-    private static final int MAX_LABEL_CHARACTERS = 1024;
+  private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
+  private static final int MAX_LABEL_CHARACTERS = 1024;
 
-    /// How many of a request's first senders each later one is compared with.
-    private static final int MAX_COMPARED_SENDERS = 64;
+  /// How many of a request's first senders each later one is compared with.
+  private static final int MAX_COMPARED_SENDERS = 64;
 
-    private final HaSettings settings;
-    private final EventLoop loop;
-    private final Elections elections;
-    private final SenderDirectory directory;
-    private final Map<String, String> standbys = new ConcurrentHashMap<>();
-    private final AtomicBoolean warned = new AtomicBoolean();
-    private final StandbyStaleMarkers staleMarkers;
-    private final Counter dropped;
-    private final DefaultReplicaLabels defaults;
-    private final Peers peers;
-    private final ReplicaTargets targets;
-    private final TargetExchange exchange;
+  private final HaSettings settings;
+  private final EventLoop loop;
+  private final Elections elections;
+  private final SenderDirectory directory;
+  private final Map<String, String> standbys = new ConcurrentHashMap<>();
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private final StandbyStaleMarkers staleMarkers;
+  private final Counter dropped;
+  private final DefaultReplicaLabels defaults;
+  private final Peers peers;
+  private final ReplicaTargets targets;
+  private final TargetExchange exchange;
 
-    /// Whether an election shows that the cluster has used the default labels before.
-    private volatile boolean usedDefaults;
+  /// Whether an election shows that the cluster has used the default labels before.
+  private volatile boolean usedDefaults;
 
-    /// The other members.
-    ///
-    /// @param channel reaches those that know the [DefaultReplicaLabels]; empty if clustering is
-    ///   off
-    /// @param areMet whether this member has stopped waiting for them
-    /// @param areCapable whether no live one is known to run a release without these labels
-    public record Peers(
-            Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier areCapable) {
-        /// For a member that is alone.
-        public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
+  /// The other members.
+  ///
+  /// @param channel reaches those that know the [DefaultReplicaLabels]; empty if clustering is off
+  /// @param areMet whether this member has stopped waiting for them
+  /// @param areCapable whether no live one is known to run a release without these labels
+  public record Peers(
+      Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier areCapable) {
+    /// For a member that is alone.
+    public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
+  }
+
+  /// Opens the replicated map. Call this on `loop`.
+  ///
+  /// @param store takes the stale markers that a newly elected replica sent as a standby; must not
+  ///   block
+  public HaTracker(
+      HaSettings settings,
+      Replication replication,
+      Peers peers,
+      EventLoop loop,
+      Consumer<List<SampleSink.Sample>> store,
+      PrometheusRegistry registry) {
+    staleMarkers = new StandbyStaleMarkers(settings.failoverTimeout().multipliedBy(3));
+    this.settings = settings;
+    this.loop = loop;
+    this.peers = peers;
+    defaults = settings.defaultLabels();
+    targets = new ReplicaTargets(settings.failoverTimeout(), loop::monotonicNanos, registry);
+    exchange = new TargetExchange(targets, peers.channel(), loop, settings.failoverTimeout());
+    ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
+    elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
+    directory = new SenderDirectory(loop::monotonicNanos, registry);
+    dropped =
+        Counter.builder()
+            .name("tocsin_ha_deduplicated_series_total")
+            .help(
+                "Series entries of write requests dropped because their replica is"
+                    + " not elected.")
+            .register(registry);
+    shared.forEach(this::learn);
+    shared.watch((pair, before, after) -> {
+      if (after.isEmpty()) {
+        elections.forget(pair);
+        standbys.remove(pair);
+        return;
+      }
+      learn(pair, after.get());
+      String replica = after.get().replica();
+      if (before.isPresent() && !before.get().replica().equals(replica)) {
+        store.accept(staleMarkers.of(pair, replica, loop.monotonicNanos()));
+      }
+    });
+  }
+
+  private void learn(String pair, Election election) {
+    elections.learn(pair, election);
+    if (settings.replicaLabel().isEmpty()) {
+      usedDefaults = true;
+      exchange.start();
+    }
+  }
+
+  /// Whether the [DefaultReplicaLabels] are in effect. A member of an earlier release stores and
+  /// reads series with these labels, and would count them once more without. So they are kept while
+  /// such a member is live, or may be among the peers that have not been met.
+  public boolean usesDefaultLabels() {
+    return (usedDefaults || peers.areMet().getAsBoolean()) && peers.areCapable().getAsBoolean();
+  }
+
+  /// Returns the filter for one request whose samples all count as current.
+  public ReplicaFilter filter() {
+    return filter(loop.now().toEpochMilli(), Optional.empty());
+  }
+
+  /// Returns the filter for one request, whose reader must pass each sample to
+  /// [ReplicaFilter#reconsider]. It also detects a replica that lags, and counts dropped samples.
+  public ReplicaFilter timedFilter() {
+    return timedFilter(Optional.empty());
+  }
+
+  /// Like [#timedFilter()], for a sender that may have a scope. Each team has its own elections.
+  public ReplicaFilter timedFilter(Optional<Scope> sender) {
+    return filter(Elections.UNKNOWN, sender);
+  }
+
+  private ReplicaFilter filter(long assumedTimestamp, Optional<Scope> sender) {
+    return new ElectingFilter(assumedTimestamp, sender.map(Scope::label).orElse(null));
+  }
+
+  private void warnOfThirdReplica(String pair, String elected, String standby) {
+    String other = standbys.put(pair, standby);
+    if (other != null
+        && !other.equals(standby)
+        && !other.equals(elected)
+        && !warned.getAndSet(true)) {
+      LOG.atWarn()
+          .addKeyValue("pair", pair)
+          .addKeyValue("replicas", List.of(elected, other, standby))
+          .log(
+              "More than two replicas have the same cluster labels, and only one is"
+                  + " stored. If they scrape different targets, set"
+                  + " --ha-tracker.cluster-label");
+    }
+  }
+
+  /// Whether to store the series that have one set of cluster and replica labels, in one request.
+  private final class Decision {
+    final HaReplica sender;
+
+    /// The real senders, if the cluster labels were scraped.
+    final List<HaReplica> origins;
+
+    /// The pair to which dropped samples are attributed.
+    final String pair;
+
+    /// Whether the flag names the sender's replica label.
+    final boolean declared;
+
+    boolean sawUp;
+    private long decidedFor;
+    private boolean stored;
+
+    Decision(HaReplica sender, boolean declared, List<HaReplica> origins, long timestamp)
+        throws RefusedSeriesException {
+      this.sender = sender;
+      this.declared = declared;
+      this.origins = origins;
+      pair = origins.stream().map(HaReplica::pair).sorted().findFirst().orElse(sender.pair());
+      decide(timestamp);
     }
 
-    /// Opens the replicated map. Call this on `loop`.
-    ///
-    /// @param store takes the stale markers that a newly elected replica sent as a standby; must
-    ///   not block
-    public HaTracker(
-            HaSettings settings,
-            Replication replication,
-            Peers peers,
-            EventLoop loop,
-            Consumer<List<SampleSink.Sample>> store,
-            PrometheusRegistry registry) {
-        staleMarkers = new StandbyStaleMarkers(settings.failoverTimeout().multipliedBy(3));
-        this.settings = settings;
-        this.loop = loop;
-        this.peers = peers;
-        defaults = settings.defaultLabels();
-        targets = new ReplicaTargets(settings.failoverTimeout(), loop::monotonicNanos, registry);
-        exchange = new TargetExchange(targets, peers.channel(), loop, settings.failoverTimeout());
-        ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
-        elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
-        directory = new SenderDirectory(loop::monotonicNanos, registry);
-        dropped =
-                Counter.builder()
-                        .name("tocsin_ha_deduplicated_series_total")
-                        .help(
-                                "Series entries of write requests dropped because their replica is"
-                                        + " not elected.")
-                        .register(registry);
-        shared.forEach(this::learn);
-        shared.watch((pair, before, after) -> {
-            if (after.isEmpty()) {
-                elections.forget(pair);
-                standbys.remove(pair);
-                return;
-            }
-            learn(pair, after.get());
-            String replica = after.get().replica();
-            if (before.isPresent() && !before.get().replica().equals(replica)) {
-                store.accept(staleMarkers.of(pair, replica, loop.monotonicNanos()));
-            }
-        });
+    boolean isStored() {
+      return stored;
     }
 
-    private void learn(String pair, Election election) {
-        elections.learn(pair, election);
-        if (settings.replicaLabel().isEmpty()) {
-            usedDefaults = true;
-            exchange.start();
-        }
+    void update(long timestamp) throws RefusedSeriesException {
+      if (timestamp != decidedFor) {
+        decide(timestamp);
+      }
     }
 
-    /// Whether the [DefaultReplicaLabels] are in effect. A member of an earlier release stores and
-    /// reads series with these labels, and would count them once more without. So they are kept
-    /// while such a member is live, or may be among the peers that have not been met.
-    public boolean usesDefaultLabels() {
-        return (usedDefaults || peers.areMet().getAsBoolean()) && peers.areCapable().getAsBoolean();
+    /// A series with several possible senders is stored if any of them is elected.
+    private void decide(long timestamp) throws RefusedSeriesException {
+      decidedFor = timestamp;
+      if (!origins.isEmpty()) {
+        stored = SenderDirectory.isTruncated(origins) || anyWouldStore(origins, timestamp);
+        return;
+      }
+      stored =
+          elections.offer(sender, timestamp)
+              || anyWouldStore(directory.possibleOrigins(sender), timestamp);
+      if (!stored && declared) {
+        warnOfThirdReplica(pair, elections.elected(pair), sender.replica());
+      }
     }
 
-    /// Returns the filter for one request whose samples all count as current.
-    public ReplicaFilter filter() {
-        return filter(loop.now().toEpochMilli(), Optional.empty());
+    private boolean anyWouldStore(List<HaReplica> senders, long timestamp) {
+      return senders.stream().anyMatch(each -> elections.wouldStore(each, timestamp));
+    }
+  }
+
+  /// The part of a [Scrape] that the labels of `up` give.
+  private record Target(String pair, String replica, long address, long labels) {
+    Scrape at(long timestamp, boolean ended) {
+      return new Scrape(pair, replica, address, labels, timestamp, ended);
+    }
+  }
+
+  /// Finds the sender of each series in a request, and applies its pair's election.
+  private final class ElectingFilter implements ReplicaFilter {
+    private final long assumedTimestamp;
+    private final Map<List<String>, Decision> decisions = new HashMap<>();
+    private final List<HaReplica> senders = new ArrayList<>();
+    private final long receivedMillis = loop.now().toEpochMilli();
+
+    /// The decision for the current series; null if it has no replica label.
+    private @Nullable Decision current;
+
+    private boolean declined;
+
+    /// The target of the current series, if it is the `up` of an undeclared replica.
+    private @Nullable Target up;
+
+    /// The timestamp up to which the current series may be dropped, if it is a standby's.
+    private OptionalLong coveredUntil = OptionalLong.empty();
+
+    /// [#usesDefaultLabels], as of the first series that has such a label.
+    private @Nullable Boolean usesDefaults;
+
+    /// The label of the sender's scope; null if it has none.
+    private final @Nullable String teamLabel;
+
+    ElectingFilter(long assumedTimestamp, @Nullable String teamLabel) {
+      this.assumedTimestamp = assumedTimestamp;
+      this.teamLabel = teamLabel;
     }
 
-    /// Returns the filter for one request, whose reader must pass each sample to
-    /// [ReplicaFilter#reconsider]. It also detects a replica that lags, and counts dropped samples.
-    public ReplicaFilter timedFilter() {
-        return timedFilter(Optional.empty());
+    private HaReplica sender(String label, UnaryOperator<String> labelValue) {
+      String team = teamLabel == null ? "" : labelValue.apply(teamLabel);
+      return HaReplica.of(settings, label, team, labelValue);
     }
 
-    /// Like [#timedFilter()], for a sender that may have a scope. Each team has its own elections.
-    public ReplicaFilter timedFilter(Optional<Scope> sender) {
-        return filter(Elections.UNKNOWN, sender);
+    @Override
+    public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
+      current = null;
+      up = null;
+      String label = settings.replicaLabelOf(defaults, labels::value);
+      if (label.isEmpty()) {
+        return true;
+      }
+      boolean declared = label.equals(settings.replicaLabel());
+      if (!declared && !usesDefaults()) {
+        // With its targets known, a standby is dropped from the moment the labels go.
+        if (isUp(labels)) {
+          HaReplica sender = sender(label, labels::value);
+          up = isTooLong(sender) ? null : target(sender.pair(), sender, labels);
+        }
+        return true;
+      }
+      Decision decision;
+      try {
+        decision = decision(labels, label, declared);
+      } catch (RefusedSeriesException e) {
+        if (declared) {
+          throw e;
+        }
+        // The user has not asked for elections, so their limits must not cost samples.
+        defaults.removeFrom(labels);
+        return true;
+      }
+      current = decision;
+      if (!declared && isUp(labels)) {
+        up = target(decision.pair, decision.sender, labels);
+      }
+      coveredUntil = OptionalLong.empty();
+      declined = isRedundant(decision, labels, assumedTimestamp);
+      if (declined) {
+        dropped.inc();
+      } else {
+        removeReplica(decision, labels);
+      }
+      return !declined;
     }
 
-    private ReplicaFilter filter(long assumedTimestamp, Optional<Scope> sender) {
-        return new ElectingFilter(assumedTimestamp, sender.map(Scope::label).orElse(null));
+    private boolean usesDefaults() {
+      if (usesDefaults == null) {
+        usesDefaults = usesDefaultLabels();
+        exchange.start();
+      }
+      return usesDefaults;
     }
 
-    private void warnOfThirdReplica(String pair, String elected, String standby) {
-        String other = standbys.put(pair, standby);
-        if (other != null
-                && !other.equals(standby)
-                && !other.equals(elected)
-                && !warned.getAndSet(true)) {
-            LOG.atWarn()
-                    .addKeyValue("pair", pair)
-                    .addKeyValue("replicas", List.of(elected, other, standby))
-                    .log(
-                            "More than two replicas have the same cluster labels, and only one is"
-                                    + " stored. If they scrape different targets, set"
-                                    + " --ha-tracker.cluster-label");
-        }
+    private Target target(String pair, HaReplica sender, SeriesLabels labels) {
+      long hash = ReplicaTargets.hash(defaults.removeFrom(labels.decoded()).toString());
+      return new Target(pair, sender.replica(), address(labels), hash);
     }
 
-    /// Whether to store the series that have one set of cluster and replica labels, in one request.
-    private final class Decision {
-        final HaReplica sender;
-
-        /// The real senders, if the cluster labels were scraped.
-        final List<HaReplica> origins;
-
-        /// The pair to which dropped samples are attributed.
-        final String pair;
-
-        /// Whether the flag names the sender's replica label.
-        final boolean declared;
-
-        boolean sawUp;
-        private long decidedFor;
-        private boolean stored;
-
-        Decision(HaReplica sender, boolean declared, List<HaReplica> origins, long timestamp)
-                throws RefusedSeriesException {
-            this.sender = sender;
-            this.declared = declared;
-            this.origins = origins;
-            pair = origins.stream().map(HaReplica::pair).sorted().findFirst().orElse(sender.pair());
-            decide(timestamp);
-        }
-
-        boolean isStored() {
-            return stored;
-        }
-
-        void update(long timestamp) throws RefusedSeriesException {
-            if (timestamp != decidedFor) {
-                decide(timestamp);
-            }
-        }
-
-        /// A series with several possible senders is stored if any of them is elected.
-        private void decide(long timestamp) throws RefusedSeriesException {
-            decidedFor = timestamp;
-            if (!origins.isEmpty()) {
-                stored = SenderDirectory.isTruncated(origins) || anyWouldStore(origins, timestamp);
-                return;
-            }
-            stored =
-                    elections.offer(sender, timestamp)
-                            || anyWouldStore(directory.possibleOrigins(sender), timestamp);
-            if (!stored && declared) {
-                warnOfThirdReplica(pair, elections.elected(pair), sender.replica());
-            }
-        }
-
-        private boolean anyWouldStore(List<HaReplica> senders, long timestamp) {
-            return senders.stream().anyMatch(each -> elections.wouldStore(each, timestamp));
-        }
+    private static boolean isTooLong(HaReplica sender) {
+      return sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS;
     }
 
-    /// The part of a [Scrape] that the labels of `up` give.
-    private record Target(String pair, String replica, long address, long labels) {
-        Scrape at(long timestamp, boolean ended) {
-            return new Scrape(pair, replica, address, labels, timestamp, ended);
-        }
+    private static boolean isUp(SeriesLabels labels) {
+      return labels.value(Labels.METRIC_NAME).equals("up");
     }
 
-    /// Finds the sender of each series in a request, and applies its pair's election.
-    private final class ElectingFilter implements ReplicaFilter {
-        private final long assumedTimestamp;
-        private final Map<List<String>, Decision> decisions = new HashMap<>();
-        private final List<HaReplica> senders = new ArrayList<>();
-        private final long receivedMillis = loop.now().toEpochMilli();
-
-        /// The decision for the current series; null if it has no replica label.
-        private @Nullable Decision current;
-
-        private boolean declined;
-
-        /// The target of the current series, if it is the `up` of an undeclared replica.
-        private @Nullable Target up;
-
-        /// The timestamp up to which the current series may be dropped, if it is a standby's.
-        private OptionalLong coveredUntil = OptionalLong.empty();
-
-        /// [#usesDefaultLabels], as of the first series that has such a label.
-        private @Nullable Boolean usesDefaults;
-
-        /// The label of the sender's scope; null if it has none.
-        private final @Nullable String teamLabel;
-
-        ElectingFilter(long assumedTimestamp, @Nullable String teamLabel) {
-            this.assumedTimestamp = assumedTimestamp;
-            this.teamLabel = teamLabel;
-        }
-
-        private HaReplica sender(String label, UnaryOperator<String> labelValue) {
-            String team = teamLabel == null ? "" : labelValue.apply(teamLabel);
-            return HaReplica.of(settings, label, team, labelValue);
-        }
-
-        @Override
-        public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
-            current = null;
-            up = null;
-            String label = settings.replicaLabelOf(defaults, labels::value);
-            if (label.isEmpty()) {
-                return true;
-            }
-            boolean declared = label.equals(settings.replicaLabel());
-            if (!declared && !usesDefaults()) {
-                // With its targets known, a standby is dropped from the moment the labels go.
-                if (isUp(labels)) {
-                    HaReplica sender = sender(label, labels::value);
-                    up = isTooLong(sender) ? null : target(sender.pair(), sender, labels);
-                }
-                return true;
-            }
-            Decision decision;
-            try {
-                decision = decision(labels, label, declared);
-            } catch (RefusedSeriesException e) {
-                if (declared) {
-                    throw e;
-                }
-                // The user has not asked for elections, so their limits must not cost samples.
-                defaults.removeFrom(labels);
-                return true;
-            }
-            current = decision;
-            if (!declared && isUp(labels)) {
-                up = target(decision.pair, decision.sender, labels);
-            }
-            coveredUntil = OptionalLong.empty();
-            declined = isRedundant(decision, labels, assumedTimestamp);
-            if (declined) {
-                dropped.inc();
-            } else {
-                removeReplica(decision, labels);
-            }
-            return !declined;
-        }
-
-        private boolean usesDefaults() {
-            if (usesDefaults == null) {
-                usesDefaults = usesDefaultLabels();
-                exchange.start();
-            }
-            return usesDefaults;
-        }
-
-        private Target target(String pair, HaReplica sender, SeriesLabels labels) {
-            long hash = ReplicaTargets.hash(defaults.removeFrom(labels.decoded()).toString());
-            return new Target(pair, sender.replica(), address(labels), hash);
-        }
-
-        private static boolean isTooLong(HaReplica sender) {
-            return sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS;
-        }
-
-        private static boolean isUp(SeriesLabels labels) {
-            return labels.value(Labels.METRIC_NAME).equals("up");
-        }
-
-        private static long address(SeriesLabels labels) {
-            return ReplicaTargets.hash(labels.value("job") + '\0' + labels.value("instance"));
-        }
-
-        private void removeReplica(Decision decision, SeriesLabels labels) {
-            if (decision.declared) {
-                labels.remove(settings.replicaLabel());
-            } else {
-                defaults.removeFrom(labels);
-            }
-        }
-
-        private boolean isRedundant(Decision decision, SeriesLabels labels, long timestamp) {
-            if (decision.isStored()) {
-                return false;
-            }
-            if (decision.declared) {
-                return true;
-            }
-            if (coveredUntil.isEmpty()) {
-                coveredUntil = OptionalLong.of(coveredUntil(decision, labels));
-            }
-            long until = coveredUntil.getAsLong();
-            return until != ReplicaTargets.NEVER && atMostNow(timestamp) <= until;
-        }
-
-        private long coveredUntil(Decision decision, SeriesLabels labels) {
-            String standby = decision.sender.replica();
-            String elected = elections.elected(decision.pair);
-            return labels.value("instance").isEmpty() && up == null
-                    ? targets.allCoveredUntil(decision.pair, standby, elected)
-                    : targets.coveredUntil(decision.pair, standby, elected, address(labels));
-        }
-
-        private long atMostNow(long timestamp) {
-            return Math.min(timestamp, receivedMillis);
-        }
-
-        private Decision decision(SeriesLabels labels, String label, boolean declared)
-                throws RefusedSeriesException {
-            var key = new ArrayList<String>();
-            key.add(label);
-            key.add(labels.value(label));
-            if (teamLabel != null) {
-                key.add(labels.value(teamLabel));
-            }
-            settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
-            Decision decision = decisions.get(key);
-            boolean firstUp = (decision == null || !decision.sawUp) && isUp(labels);
-            if (decision == null || firstUp) {
-                HaReplica sender = decision == null ? observe(label, labels) : decision.sender;
-                if (firstUp) {
-                    directory.observeUp(sender);
-                }
-                decision = new Decision(sender, declared, origins(sender), assumedTimestamp);
-                decision.sawUp = firstUp;
-                decisions.put(key, decision);
-            }
-            return decision;
-        }
-
-        private HaReplica observe(String label, SeriesLabels labels) throws RefusedSeriesException {
-            HaReplica sender = sender(label, labels::value);
-            if (isTooLong(sender)) {
-                throw new RefusedSeriesException(
-                        Reason.SERIES_LIMIT,
-                        "the HA cluster and replica labels exceed "
-                                + MAX_LABEL_CHARACTERS
-                                + " characters");
-            }
-            directory.observe(sender, senders);
-            if (senders.size() < MAX_COMPARED_SENDERS) {
-                senders.add(sender);
-            }
-            return sender;
-        }
-
-        /// Pairs may use the same replica names. Then only the request can say which one it is
-        /// from.
-        private List<HaReplica> origins(HaReplica sender) {
-            List<HaReplica> known = directory.origins(sender);
-            List<HaReplica> present = known.stream().filter(senders::contains).toList();
-            return present.isEmpty() ? known : present;
-        }
-
-        @Override
-        public boolean reconsider(SeriesLabels labels, long timestamp)
-                throws RefusedSeriesException {
-            observeScrape(timestamp, false);
-            Decision decision = current;
-            if (decision == null) {
-                return false;
-            }
-            decision.update(timestamp);
-            if (!declined) {
-                return false;
-            }
-            if (isRedundant(decision, labels, timestamp)) {
-                elections.countDropped(decision.pair);
-                return false;
-            }
-            declined = false;
-            removeReplica(decision, labels);
-            return true;
-        }
-
-        private void observeScrape(long timestamp, boolean ended) {
-            if (up != null) {
-                targets.observe(up.at(atMostNow(timestamp), ended));
-                coveredUntil = OptionalLong.empty();
-            }
-        }
-
-        @Override
-        public void sawStaleMarker(long timestamp) {
-            observeScrape(timestamp, true);
-        }
-
-        @Override
-        public boolean hasOtherWriter() {
-            Decision decision = current;
-            if (decision == null || decision.declared) {
-                return false;
-            }
-            String replica = decision.sender.replica();
-            return !elections.elected(decision.pair).equals(replica)
-                    || directory.hasOtherReplica(decision.sender)
-                    || targets.hasOtherReplica(decision.pair, replica);
-        }
-
-        @Override
-        public void declinedStaleMarker(Labels series, long timestamp) {
-            HaReplica sender = sender(settings.replicaLabelOf(series), series::get);
-            Labels stored = settings.stored(series);
-            List<HaReplica> origins = origins(sender);
-            // With several possible senders, one pair's failover could end another pair's series.
-            if (origins.size() <= 1) {
-                String pair = origins.isEmpty() ? sender.pair() : origins.getFirst().pair();
-                staleMarkers.add(pair, sender.replica(), stored, timestamp, loop.monotonicNanos());
-            }
-        }
+    private static long address(SeriesLabels labels) {
+      return ReplicaTargets.hash(labels.value("job") + '\0' + labels.value("instance"));
     }
+
+    private void removeReplica(Decision decision, SeriesLabels labels) {
+      if (decision.declared) {
+        labels.remove(settings.replicaLabel());
+      } else {
+        defaults.removeFrom(labels);
+      }
+    }
+
+    private boolean isRedundant(Decision decision, SeriesLabels labels, long timestamp) {
+      if (decision.isStored()) {
+        return false;
+      }
+      if (decision.declared) {
+        return true;
+      }
+      if (coveredUntil.isEmpty()) {
+        coveredUntil = OptionalLong.of(coveredUntil(decision, labels));
+      }
+      long until = coveredUntil.getAsLong();
+      return until != ReplicaTargets.NEVER && atMostNow(timestamp) <= until;
+    }
+
+    private long coveredUntil(Decision decision, SeriesLabels labels) {
+      String standby = decision.sender.replica();
+      String elected = elections.elected(decision.pair);
+      return labels.value("instance").isEmpty() && up == null
+          ? targets.allCoveredUntil(decision.pair, standby, elected)
+          : targets.coveredUntil(decision.pair, standby, elected, address(labels));
+    }
+
+    private long atMostNow(long timestamp) {
+      return Math.min(timestamp, receivedMillis);
+    }
+
+    private Decision decision(SeriesLabels labels, String label, boolean declared)
+        throws RefusedSeriesException {
+      var key = new ArrayList<String>();
+      key.add(label);
+      key.add(labels.value(label));
+      if (teamLabel != null) {
+        key.add(labels.value(teamLabel));
+      }
+      settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
+      Decision decision = decisions.get(key);
+      boolean firstUp = (decision == null || !decision.sawUp) && isUp(labels);
+      if (decision == null || firstUp) {
+        HaReplica sender = decision == null ? observe(label, labels) : decision.sender;
+        if (firstUp) {
+          directory.observeUp(sender);
+        }
+        decision = new Decision(sender, declared, origins(sender), assumedTimestamp);
+        decision.sawUp = firstUp;
+        decisions.put(key, decision);
+      }
+      return decision;
+    }
+
+    private HaReplica observe(String label, SeriesLabels labels) throws RefusedSeriesException {
+      HaReplica sender = sender(label, labels::value);
+      if (isTooLong(sender)) {
+        throw new RefusedSeriesException(
+            Reason.SERIES_LIMIT,
+            "the HA cluster and replica labels exceed " + MAX_LABEL_CHARACTERS + " characters");
+      }
+      directory.observe(sender, senders);
+      if (senders.size() < MAX_COMPARED_SENDERS) {
+        senders.add(sender);
+      }
+      return sender;
+    }
+
+    /// Pairs may use the same replica names. Then only the request can say which one it is from.
+    private List<HaReplica> origins(HaReplica sender) {
+      List<HaReplica> known = directory.origins(sender);
+      List<HaReplica> present = known.stream().filter(senders::contains).toList();
+      return present.isEmpty() ? known : present;
+    }
+
+    @Override
+    public boolean reconsider(SeriesLabels labels, long timestamp) throws RefusedSeriesException {
+      observeScrape(timestamp, false);
+      Decision decision = current;
+      if (decision == null) {
+        return false;
+      }
+      decision.update(timestamp);
+      if (!declined) {
+        return false;
+      }
+      if (isRedundant(decision, labels, timestamp)) {
+        elections.countDropped(decision.pair);
+        return false;
+      }
+      declined = false;
+      removeReplica(decision, labels);
+      return true;
+    }
+
+    private void observeScrape(long timestamp, boolean ended) {
+      if (up != null) {
+        targets.observe(up.at(atMostNow(timestamp), ended));
+        coveredUntil = OptionalLong.empty();
+      }
+    }
+
+    @Override
+    public void sawStaleMarker(long timestamp) {
+      observeScrape(timestamp, true);
+    }
+
+    @Override
+    public boolean hasOtherWriter() {
+      Decision decision = current;
+      if (decision == null || decision.declared) {
+        return false;
+      }
+      String replica = decision.sender.replica();
+      return !elections.elected(decision.pair).equals(replica)
+          || directory.hasOtherReplica(decision.sender)
+          || targets.hasOtherReplica(decision.pair, replica);
+    }
+
+    @Override
+    public void declinedStaleMarker(Labels series, long timestamp) {
+      HaReplica sender = sender(settings.replicaLabelOf(series), series::get);
+      Labels stored = settings.stored(series);
+      List<HaReplica> origins = origins(sender);
+      // With several possible senders, one pair's failover could end another pair's series.
+      if (origins.size() <= 1) {
+        String pair = origins.isEmpty() ? sender.pair() : origins.getFirst().pair();
+        staleMarkers.add(pair, sender.replica(), stored, timestamp, loop.monotonicNanos());
+      }
+    }
+  }
 }

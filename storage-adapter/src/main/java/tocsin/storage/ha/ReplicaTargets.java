@@ -2,9 +2,6 @@ package tocsin.storage.ha;
 
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
-import org.jspecify.annotations.Nullable;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -13,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Knows which targets each replica scrapes, and so which of a standby's samples are redundant.
 /// Thread-safe.
@@ -29,332 +27,318 @@ import java.util.function.Supplier;
 /// Whatever is unknown counts as not covered. That stores the samples of two replicas in one
 /// series, which doubles nothing.
 final class ReplicaTargets {
-    /// The answer if no sample is redundant.
-    static final long NEVER = Long.MIN_VALUE;
+  /// The answer if no sample is redundant.
+  static final long NEVER = Long.MIN_VALUE;
 
-    private static final int MAX_TARGETS = 200_000;
-    private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(5).toMillis();
-    private static final long RETENTION_NANOS = Duration.ofMinutes(15).toNanos();
+  private static final int MAX_TARGETS = 200_000;
+  private static final long MAX_INTERVAL_MILLIS = Duration.ofMinutes(5).toMillis();
+  private static final long RETENTION_NANOS = Duration.ofMinutes(15).toNanos();
 
-    /// How often in a failover timeout all targets of a standby are compared.
-    private static final int COMPARISONS_PER_TIMEOUT = 6;
+  /// How often in a failover timeout all targets of a standby are compared.
+  private static final int COMPARISONS_PER_TIMEOUT = 6;
 
-    /// The label hash of an entry that only says since when series have come without an `up`.
-    private static final long NO_UP = 0;
+  /// The label hash of an entry that only says since when series have come without an `up`.
+  private static final long NO_UP = 0;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Duration timeout;
-    private final LongSupplier nanos;
-    private final Map<String, Pair> pairs = new HashMap<>();
-    private int size;
-    private long revision;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final Duration timeout;
+  private final LongSupplier nanos;
+  private final Map<String, Pair> pairs = new HashMap<>();
+  private int size;
+  private long revision;
 
-    /// A sample of `up`.
-    ///
-    /// @param address the hash of `job` and `instance`
-    /// @param labels the hash of all labels but the replica's
-    /// @param ended whether it is a stale marker
-    record Scrape(
-            String pair,
-            String replica,
-            long address,
-            long labels,
-            long timestamp,
-            boolean ended) {}
+  /// A sample of `up`.
+  ///
+  /// @param address the hash of `job` and `instance`
+  /// @param labels the hash of all labels but the replica's
+  /// @param ended whether it is a stale marker
+  record Scrape(
+      String pair, String replica, long address, long labels, long timestamp, boolean ended) {}
 
-    /// The targets that have changed, and the revision from which to ask for the next changes.
-    record Changes(long revision, List<Scrape> scrapes) {}
+  /// The targets that have changed, and the revision from which to ask for the next changes.
+  record Changes(long revision, List<Scrape> scrapes) {}
 
-    private static final class Pair {
-        final Map<Long, List<Target>> byAddress = new HashMap<>();
-        final Map<String, Comparison> comparisons = new HashMap<>();
-        final Map<String, Integer> sizes = new HashMap<>();
+  private static final class Pair {
+    final Map<Long, List<Target>> byAddress = new HashMap<>();
+    final Map<String, Comparison> comparisons = new HashMap<>();
+    final Map<String, Integer> sizes = new HashMap<>();
+  }
+
+  /// The result of comparing all targets of a standby.
+  private record Comparison(String elected, long nanos, long coveredUntil) {}
+
+  /// One replica's view of one target.
+  private static final class Target {
+    final String replica;
+    final long labels;
+    final long addedNanos;
+    long seenNanos;
+    long newest = NEVER;
+    boolean ended;
+
+    /// The last two distances between scrapes, or 0.
+    long gap;
+
+    long gapBefore;
+
+    /// When this member last received a scrape itself; 0 if only peers have.
+    long revision;
+
+    Target(String replica, long labels, long nanos) {
+      this.replica = replica;
+      this.labels = labels;
+      addedNanos = nanos;
     }
 
-    /// The result of comparing all targets of a standby.
-    private record Comparison(String elected, long nanos, long coveredUntil) {}
-
-    /// One replica's view of one target.
-    private static final class Target {
-        final String replica;
-        final long labels;
-        final long addedNanos;
-        long seenNanos;
-        long newest = NEVER;
-        boolean ended;
-
-        /// The last two distances between scrapes, or 0.
-        long gap;
-
-        long gapBefore;
-
-        /// When this member last received a scrape itself; 0 if only peers have.
-        long revision;
-
-        Target(String replica, long labels, long nanos) {
-            this.replica = replica;
-            this.labels = labels;
-            addedNanos = nanos;
-        }
-
-        /// The smaller gap, so that one outage does not pass for a long scrape interval.
-        long interval() {
-            return gapBefore == 0 ? gap : Math.min(gap, gapBefore);
-        }
-
-        void add(Scrape scrape) {
-            if (scrape.timestamp() == newest) {
-                ended |= scrape.ended();
-            } else if (scrape.timestamp() > newest) {
-                gapBefore = gap;
-                gap =
-                        newest == NEVER
-                                ? 0
-                                : Math.min(scrape.timestamp() - newest, MAX_INTERVAL_MILLIS);
-                newest = scrape.timestamp();
-                ended = scrape.ended();
-            }
-        }
+    /// The smaller gap, so that one outage does not pass for a long scrape interval.
+    long interval() {
+      return gapBefore == 0 ? gap : Math.min(gap, gapBefore);
     }
 
-    ReplicaTargets(Duration failoverTimeout, LongSupplier nanos, PrometheusRegistry registry) {
-        timeout = failoverTimeout;
-        this.nanos = nanos;
-        GaugeWithCallback.builder()
-                .name("tocsin_ha_targets")
-                .help(
-                        "Targets that are known of all Prometheus replicas. Beyond "
-                                + MAX_TARGETS
-                                + ", a standby's samples are stored too.")
-                .callback(callback -> callback.call(locked(() -> size)))
-                .register(registry);
+    void add(Scrape scrape) {
+      if (scrape.timestamp() == newest) {
+        ended |= scrape.ended();
+      } else if (scrape.timestamp() > newest) {
+        gapBefore = gap;
+        gap = newest == NEVER ? 0 : Math.min(scrape.timestamp() - newest, MAX_INTERVAL_MILLIS);
+        newest = scrape.timestamp();
+        ended = scrape.ended();
+      }
     }
+  }
 
-    /// A hash that is the same on all members: 64-bit FNV-1a.
-    static long hash(String text) {
-        long hash = 0xcbf29ce484222325L;
-        for (int i = 0; i < text.length(); i++) {
-            hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
-        }
-        return hash;
+  ReplicaTargets(Duration failoverTimeout, LongSupplier nanos, PrometheusRegistry registry) {
+    timeout = failoverTimeout;
+    this.nanos = nanos;
+    GaugeWithCallback.builder()
+        .name("tocsin_ha_targets")
+        .help(
+            "Targets that are known of all Prometheus replicas. Beyond "
+                + MAX_TARGETS
+                + ", a standby's samples are stored too.")
+        .callback(callback -> callback.call(locked(() -> size)))
+        .register(registry);
+  }
+
+  /// A hash that is the same on all members: 64-bit FNV-1a.
+  static long hash(String text) {
+    long hash = 0xcbf29ce484222325L;
+    for (int i = 0; i < text.length(); i++) {
+      hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
     }
+    return hash;
+  }
 
-    /// Notes a scrape that this member has received.
-    void observe(Scrape scrape) {
-        lock.lock();
-        try {
-            Target target = add(scrape);
-            if (target != null) {
-                target.revision = ++revision;
-            }
-        } finally {
-            lock.unlock();
-        }
+  /// Notes a scrape that this member has received.
+  void observe(Scrape scrape) {
+    lock.lock();
+    try {
+      Target target = add(scrape);
+      if (target != null) {
+        target.revision = ++revision;
+      }
+    } finally {
+      lock.unlock();
     }
+  }
 
-    /// Notes the scrapes that a peer has received.
-    void learn(List<Scrape> scrapes) {
-        lock.lock();
-        try {
-            scrapes.forEach(this::add);
-        } finally {
-            lock.unlock();
-        }
+  /// Notes the scrapes that a peer has received.
+  void learn(List<Scrape> scrapes) {
+    lock.lock();
+    try {
+      scrapes.forEach(this::add);
+    } finally {
+      lock.unlock();
     }
+  }
 
-    private @Nullable Target add(Scrape scrape) {
-        Target target = touch(scrape.pair(), scrape.replica(), scrape.address(), scrape.labels());
-        if (target != null) {
-            target.add(scrape);
-        }
-        return target;
+  private @Nullable Target add(Scrape scrape) {
+    Target target = touch(scrape.pair(), scrape.replica(), scrape.address(), scrape.labels());
+    if (target != null) {
+      target.add(scrape);
     }
+    return target;
+  }
 
-    /// Finds or adds a target, and renews it. Returns null at the limit.
-    private @Nullable Target touch(String pairName, String replica, long address, long labels) {
-        long now = nanos.getAsLong();
-        for (Target target : at(pairName, address)) {
-            if (target.labels == labels && target.replica.equals(replica)) {
-                target.seenNanos = now;
-                return target;
-            }
-        }
-        if (size >= MAX_TARGETS) {
-            return null;
-        }
-        var target = new Target(replica, labels, now);
+  /// Finds or adds a target, and renews it. Returns null at the limit.
+  private @Nullable Target touch(String pairName, String replica, long address, long labels) {
+    long now = nanos.getAsLong();
+    for (Target target : at(pairName, address)) {
+      if (target.labels == labels && target.replica.equals(replica)) {
         target.seenNanos = now;
-        Pair pair = pairs.computeIfAbsent(pairName, _ -> new Pair());
-        pair.byAddress.computeIfAbsent(address, _ -> new ArrayList<>(2)).add(target);
-        pair.sizes.merge(replica, 1, Integer::sum);
-        pair.comparisons.remove(replica);
-        size++;
         return target;
+      }
     }
-
-    private List<Target> at(String pairName, long address) {
-        Pair pair = pairs.get(pairName);
-        return pair == null ? List.of() : pair.byAddress.getOrDefault(address, List.of());
+    if (size >= MAX_TARGETS) {
+      return null;
     }
+    var target = new Target(replica, labels, now);
+    target.seenNanos = now;
+    Pair pair = pairs.computeIfAbsent(pairName, _ -> new Pair());
+    pair.byAddress.computeIfAbsent(address, _ -> new ArrayList<>(2)).add(target);
+    pair.sizes.merge(replica, 1, Integer::sum);
+    pair.comparisons.remove(replica);
+    size++;
+    return target;
+  }
 
-    /// The timestamp up to which a standby's samples with one `job` and `instance` are redundant.
-    long coveredUntil(String pair, String standby, String elected, long address) {
-        return locked(() -> {
-            List<Target> all = at(pair, address);
-            List<Target> own = current(all, standby);
-            if (own.isEmpty()) {
-                // The `up` of a new target comes after its other series.
-                Target waiting = touch(pair, standby, address, NO_UP);
-                boolean hasNoUp =
-                        waiting != null
-                                && nanos.getAsLong() - waiting.addedNanos > timeout.toNanos();
-                return hasNoUp ? allCoveredUntil(pair, standby, elected) : NEVER;
-            }
-            long until = Long.MAX_VALUE;
-            for (Target target : own) {
-                until = Math.min(until, coveredUntil(target, all, elected));
-            }
-            return until;
-        });
+  private List<Target> at(String pairName, long address) {
+    Pair pair = pairs.get(pairName);
+    return pair == null ? List.of() : pair.byAddress.getOrDefault(address, List.of());
+  }
+
+  /// The timestamp up to which a standby's samples with one `job` and `instance` are redundant.
+  long coveredUntil(String pair, String standby, String elected, long address) {
+    return locked(() -> {
+      List<Target> all = at(pair, address);
+      List<Target> own = current(all, standby);
+      if (own.isEmpty()) {
+        // The `up` of a new target comes after its other series.
+        Target waiting = touch(pair, standby, address, NO_UP);
+        boolean hasNoUp =
+            waiting != null && nanos.getAsLong() - waiting.addedNanos > timeout.toNanos();
+        return hasNoUp ? allCoveredUntil(pair, standby, elected) : NEVER;
+      }
+      long until = Long.MAX_VALUE;
+      for (Target target : own) {
+        until = Math.min(until, coveredUntil(target, all, elected));
+      }
+      return until;
+    });
+  }
+
+  /// A replica's targets at one address, without those that others have replaced.
+  private List<Target> current(List<Target> all, String replica) {
+    var own = new ArrayList<Target>();
+    long newest = NEVER;
+    for (Target target : all) {
+      if (target.labels != NO_UP && target.replica.equals(replica)) {
+        own.add(target);
+        newest = target.ended ? newest : Math.max(newest, target.newest);
+      }
     }
+    long latest = newest;
+    own.removeIf(target -> latest != NEVER && !isScrapedAt(target, latest));
+    return own;
+  }
 
-    /// A replica's targets at one address, without those that others have replaced.
-    private List<Target> current(List<Target> all, String replica) {
-        var own = new ArrayList<Target>();
-        long newest = NEVER;
-        for (Target target : all) {
-            if (target.labels != NO_UP && target.replica.equals(replica)) {
-                own.add(target);
-                newest = target.ended ? newest : Math.max(newest, target.newest);
-            }
+  private boolean isScrapedAt(Target target, long timestamp) {
+    return timestamp <= overdueAt(target);
+  }
+
+  private long overdueAt(Target target) {
+    return target.ended ? NEVER : target.newest + target.interval() + timeout.toMillis();
+  }
+
+  private long coveredUntil(Target target, List<Target> all, String elected) {
+    long until = NEVER;
+    for (Target other : all) {
+      boolean outranks =
+          other.replica.equals(elected) || other.replica.compareTo(target.replica) < 0;
+      if (other != target && other.labels == target.labels && outranks) {
+        until = Math.max(until, overdueAt(other));
+      }
+    }
+    return until;
+  }
+
+  /// The timestamp up to which a standby's samples that belong to no target are redundant.
+  long allCoveredUntil(String pairName, String standby, String elected) {
+    return locked(() -> {
+      Pair pair = pairs.get(pairName);
+      if (pair == null || !pair.sizes.containsKey(standby)) {
+        return NEVER;
+      }
+      long now = nanos.getAsLong();
+      Comparison last = pair.comparisons.get(standby);
+      if (last == null
+          || !last.elected().equals(elected)
+          || now - last.nanos() >= timeout.toNanos() / COMPARISONS_PER_TIMEOUT) {
+        last = new Comparison(elected, now, compare(pair, standby, elected));
+        pair.comparisons.put(standby, last);
+      }
+      return last.coveredUntil();
+    });
+  }
+
+  /// An uncovered target counts until it has ended, or its scrape is overdue.
+  private long compare(Pair pair, String standby, String elected) {
+    long newest = NEVER;
+    long until = NEVER;
+    long uncoveredUntil = NEVER;
+    for (List<Target> all : pair.byAddress.values()) {
+      for (Target target : current(all, standby)) {
+        newest = Math.max(newest, target.newest);
+        long covered = coveredUntil(target, all, elected);
+        if (target.newest <= covered) {
+          until = Math.max(until, covered);
+        } else {
+          uncoveredUntil = Math.max(uncoveredUntil, overdueAt(target));
         }
-        long latest = newest;
-        own.removeIf(target -> latest != NEVER && !isScrapedAt(target, latest));
-        return own;
+      }
     }
+    return uncoveredUntil < newest ? until : NEVER;
+  }
 
-    private boolean isScrapedAt(Target target, long timestamp) {
-        return timestamp <= overdueAt(target);
-    }
+  /// Whether any target is known of another replica of a pair.
+  boolean hasOtherReplica(String pairName, String replica) {
+    return locked(() -> {
+      Pair pair = pairs.get(pairName);
+      return pair != null && pair.sizes.size() > (pair.sizes.containsKey(replica) ? 1 : 0);
+    });
+  }
 
-    private long overdueAt(Target target) {
-        return target.ended ? NEVER : target.newest + target.interval() + timeout.toMillis();
-    }
-
-    private long coveredUntil(Target target, List<Target> all, String elected) {
-        long until = NEVER;
-        for (Target other : all) {
-            boolean outranks =
-                    other.replica.equals(elected) || other.replica.compareTo(target.replica) < 0;
-            if (other != target && other.labels == target.labels && outranks) {
-                until = Math.max(until, overdueAt(other));
+  /// The newest scrape of each target that this member has received since a revision.
+  Changes since(long known) {
+    return locked(() -> {
+      var scrapes = new ArrayList<Scrape>();
+      pairs.forEach((name, pair) ->
+          pair.byAddress.forEach((address, all) -> {
+            for (Target target : all) {
+              if (target.revision > known) {
+                scrapes.add(
+                    new Scrape(
+                        name, target.replica, address, target.labels, target.newest, target.ended));
+              }
             }
+          }));
+      return new Changes(revision, scrapes);
+    });
+  }
+
+  /// Forgets the targets that have not been seen for long.
+  void expire() {
+    lock.lock();
+    try {
+      long now = nanos.getAsLong();
+      pairs.values().forEach(pair -> expire(pair, now));
+      pairs.values().removeIf(pair -> pair.byAddress.isEmpty());
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void expire(Pair pair, long now) {
+    for (List<Target> all : pair.byAddress.values()) {
+      for (var targets = all.iterator(); targets.hasNext(); ) {
+        Target target = targets.next();
+        if (now - target.seenNanos > RETENTION_NANOS) {
+          targets.remove();
+          pair.sizes.computeIfPresent(target.replica, (_, n) -> n == 1 ? null : n - 1);
+          size--;
         }
-        return until;
+      }
     }
+    pair.byAddress.values().removeIf(List::isEmpty);
+    pair.comparisons.keySet().retainAll(pair.sizes.keySet());
+  }
 
-    /// The timestamp up to which a standby's samples that belong to no target are redundant.
-    long allCoveredUntil(String pairName, String standby, String elected) {
-        return locked(() -> {
-            Pair pair = pairs.get(pairName);
-            if (pair == null || !pair.sizes.containsKey(standby)) {
-                return NEVER;
-            }
-            long now = nanos.getAsLong();
-            Comparison last = pair.comparisons.get(standby);
-            if (last == null
-                    || !last.elected().equals(elected)
-                    || now - last.nanos() >= timeout.toNanos() / COMPARISONS_PER_TIMEOUT) {
-                last = new Comparison(elected, now, compare(pair, standby, elected));
-                pair.comparisons.put(standby, last);
-            }
-            return last.coveredUntil();
-        });
+  private <T> T locked(Supplier<T> work) {
+    lock.lock();
+    try {
+      return work.get();
+    } finally {
+      lock.unlock();
     }
-
-    /// An uncovered target counts until it has ended, or its scrape is overdue.
-    private long compare(Pair pair, String standby, String elected) {
-        long newest = NEVER;
-        long until = NEVER;
-        long uncoveredUntil = NEVER;
-        for (List<Target> all : pair.byAddress.values()) {
-            for (Target target : current(all, standby)) {
-                newest = Math.max(newest, target.newest);
-                long covered = coveredUntil(target, all, elected);
-                if (target.newest <= covered) {
-                    until = Math.max(until, covered);
-                } else {
-                    uncoveredUntil = Math.max(uncoveredUntil, overdueAt(target));
-                }
-            }
-        }
-        return uncoveredUntil < newest ? until : NEVER;
-    }
-
-    /// Whether any target is known of another replica of a pair.
-    boolean hasOtherReplica(String pairName, String replica) {
-        return locked(() -> {
-            Pair pair = pairs.get(pairName);
-            return pair != null && pair.sizes.size() > (pair.sizes.containsKey(replica) ? 1 : 0);
-        });
-    }
-
-    /// The newest scrape of each target that this member has received since a revision.
-    Changes since(long known) {
-        return locked(() -> {
-            var scrapes = new ArrayList<Scrape>();
-            pairs.forEach((name, pair) ->
-                    pair.byAddress.forEach((address, all) -> {
-                        for (Target target : all) {
-                            if (target.revision > known) {
-                                scrapes.add(
-                                        new Scrape(
-                                                name,
-                                                target.replica,
-                                                address,
-                                                target.labels,
-                                                target.newest,
-                                                target.ended));
-                            }
-                        }
-                    }));
-            return new Changes(revision, scrapes);
-        });
-    }
-
-    /// Forgets the targets that have not been seen for long.
-    void expire() {
-        lock.lock();
-        try {
-            long now = nanos.getAsLong();
-            pairs.values().forEach(pair -> expire(pair, now));
-            pairs.values().removeIf(pair -> pair.byAddress.isEmpty());
-        } finally {
-            lock.unlock();
-        }
-    }
-
-    private void expire(Pair pair, long now) {
-        for (List<Target> all : pair.byAddress.values()) {
-            for (var targets = all.iterator(); targets.hasNext(); ) {
-                Target target = targets.next();
-                if (now - target.seenNanos > RETENTION_NANOS) {
-                    targets.remove();
-                    pair.sizes.computeIfPresent(target.replica, (_, n) -> n == 1 ? null : n - 1);
-                    size--;
-                }
-            }
-        }
-        pair.byAddress.values().removeIf(List::isEmpty);
-        pair.comparisons.keySet().retainAll(pair.sizes.keySet());
-    }
-
-    private <T> T locked(Supplier<T> work) {
-        lock.lock();
-        try {
-            return work.get();
-        } finally {
-            lock.unlock();
-        }
-    }
+  }
 }

@@ -1,5 +1,12 @@
 package tocsin.storage.local;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.DamageAwareSelector;
@@ -10,14 +17,6 @@ import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.ha.DefaultReplicaLabels;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
-
 /// Reads the series that were stored with a default replica label as the past of the series without
 /// it.
 ///
@@ -25,123 +24,116 @@ import java.util.function.BooleanSupplier;
 /// the old series fade and the new one grow, so that `rate` is too low in both, and joins find
 /// duplicates. Here all series lose the label at one instant, and keep their history.
 final class ReplicaJoin implements DamageAwareSelector {
-    /// The cost of joining one series, in samples read.
-    private static final long SERIES_COST = 30;
+  /// The cost of joining one series, in samples read.
+  private static final long SERIES_COST = 30;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final DamageAwareSelector stored;
-    private final Rule rule;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final DamageAwareSelector stored;
+  private final Rule rule;
 
-    /// The last selection of the store, and what was made of it.
-    private Selection input = Selection.EMPTY;
+  /// The last selection of the store, and what was made of it.
+  private Selection input = Selection.EMPTY;
 
-    private Selection output = Selection.EMPTY;
-    private boolean hasReplicas;
-    private boolean joinedAll;
-    private Map<Labels, JoinedSeries> joined = Map.of();
+  private Selection output = Selection.EMPTY;
+  private boolean hasReplicas;
+  private boolean joinedAll;
+  private Map<Labels, JoinedSeries> joined = Map.of();
 
-    /// Which series to join.
-    ///
-    /// @param isInEffect whether ingestion removes the labels. If not, only series that a peer has
-    ///   already written without them are joined
-    record Rule(DefaultReplicaLabels labels, BooleanSupplier isInEffect) {
-        static final Rule NONE = new Rule(new DefaultReplicaLabels(List.of()), () -> false);
+  /// Which series to join.
+  ///
+  /// @param isInEffect whether ingestion removes the labels. If not, only series that a peer has
+  ///   already written without them are joined
+  record Rule(DefaultReplicaLabels labels, BooleanSupplier isInEffect) {
+    static final Rule NONE = new Rule(new DefaultReplicaLabels(List.of()), () -> false);
 
-        /// A selector that asks for a replica gets the series as they were stored.
-        boolean appliesTo(List<Matcher> matchers) {
-            return !labels.names().isEmpty()
-                    && matchers.stream()
-                            .noneMatch(each ->
-                                    labels.names().contains(each.name()) && !each.matches(""));
-        }
+    /// A selector that asks for a replica gets the series as they were stored.
+    boolean appliesTo(List<Matcher> matchers) {
+      return !labels.names().isEmpty()
+          && matchers.stream()
+              .noneMatch(each -> labels.names().contains(each.name()) && !each.matches(""));
     }
+  }
 
-    ReplicaJoin(DamageAwareSelector stored, Rule rule) {
-        this.stored = stored;
-        this.rule = rule;
-    }
+  ReplicaJoin(DamageAwareSelector stored, Rule rule) {
+    this.stored = stored;
+    this.rule = rule;
+  }
 
-    @Override
-    @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
-    public Selection select(
-            long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
-            throws SourceException {
-        lock.lock();
-        try {
-            Selection now = stored.select(fromExclusive, toInclusive, cancellationCheck);
-            boolean changed = now != input;
-            boolean replicas =
-                    changed ? now.series().stream().anyMatch(this::isOfReplica) : hasReplicas;
-            boolean all = replicas && rule.isInEffect().getAsBoolean();
-            if (!replicas) {
-                output = now;
-                joined = Map.of();
-            } else if (changed || all != joinedAll) {
-                cancellationCheck.spend(SERIES_COST * now.series().size());
-                output = new Selection(join(now.series(), all), now.warnings());
-            }
-            input = now;
-            hasReplicas = replicas;
-            joinedAll = all;
-            return output;
-        } finally {
-            lock.unlock();
-        }
+  @Override
+  @SuppressWarnings("ReferenceEquality") // An unchanged selection is the same instance.
+  public Selection select(long fromExclusive, long toInclusive, CancellationCheck cancellationCheck)
+      throws SourceException {
+    lock.lock();
+    try {
+      Selection now = stored.select(fromExclusive, toInclusive, cancellationCheck);
+      boolean changed = now != input;
+      boolean replicas = changed ? now.series().stream().anyMatch(this::isOfReplica) : hasReplicas;
+      boolean all = replicas && rule.isInEffect().getAsBoolean();
+      if (!replicas) {
+        output = now;
+        joined = Map.of();
+      } else if (changed || all != joinedAll) {
+        cancellationCheck.spend(SERIES_COST * now.series().size());
+        output = new Selection(join(now.series(), all), now.warnings());
+      }
+      input = now;
+      hasReplicas = replicas;
+      joinedAll = all;
+      return output;
+    } finally {
+      lock.unlock();
     }
+  }
 
-    /// An alert keeps the labels that it was first sent with, and its series must have them too.
-    private boolean isOfReplica(Series series) {
-        Labels labels = series.labels();
-        if (!rule.labels().areIn(labels)) {
-            return false;
-        }
-        String name = labels.get(Labels.METRIC_NAME);
-        return !name.equals("ALERTS") && !name.equals("ALERTS_FOR_STATE");
+  /// An alert keeps the labels that it was first sent with, and its series must have them too.
+  private boolean isOfReplica(Series series) {
+    Labels labels = series.labels();
+    if (!rule.labels().areIn(labels)) {
+      return false;
     }
+    String name = labels.get(Labels.METRIC_NAME);
+    return !name.equals("ALERTS") && !name.equals("ALERTS_FOR_STATE");
+  }
 
-    private List<Series> join(List<Series> selected, boolean all) {
-        var groups = new HashMap<Labels, List<Series>>();
-        for (Series series : selected) {
-            Labels labels =
-                    isOfReplica(series)
-                            ? rule.labels().removeFrom(series.labels())
-                            : series.labels();
-            List<Series> parts = groups.computeIfAbsent(labels, _ -> new ArrayList<>(2));
-            parts.add(labels.equals(series.labels()) ? 0 : parts.size(), series);
-        }
-        var result = new ArrayList<Series>(groups.size());
-        var next = new HashMap<Labels, JoinedSeries>();
-        groups.forEach((labels, parts) -> {
-            boolean continues = parts.getFirst().labels().equals(labels);
-            if (continues ? parts.size() == 1 : !all) {
-                result.addAll(parts);
-                return;
-            }
-            JoinedSeries known = joined.get(labels);
-            JoinedSeries series =
-                    known != null && known.parts().equals(parts)
-                            ? known
-                            : new JoinedSeries(labels, parts);
-            next.put(labels, series);
-            result.add(series);
-        });
-        joined = next;
-        result.sort(Comparator.comparing(Series::labels));
-        return List.copyOf(result);
+  private List<Series> join(List<Series> selected, boolean all) {
+    var groups = new HashMap<Labels, List<Series>>();
+    for (Series series : selected) {
+      Labels labels =
+          isOfReplica(series) ? rule.labels().removeFrom(series.labels()) : series.labels();
+      List<Series> parts = groups.computeIfAbsent(labels, _ -> new ArrayList<>(2));
+      parts.add(labels.equals(series.labels()) ? 0 : parts.size(), series);
     }
+    var result = new ArrayList<Series>(groups.size());
+    var next = new HashMap<Labels, JoinedSeries>();
+    groups.forEach((labels, parts) -> {
+      boolean continues = parts.getFirst().labels().equals(labels);
+      if (continues ? parts.size() == 1 : !all) {
+        result.addAll(parts);
+        return;
+      }
+      JoinedSeries known = joined.get(labels);
+      JoinedSeries series =
+          known != null && known.parts().equals(parts) ? known : new JoinedSeries(labels, parts);
+      next.put(labels, series);
+      result.add(series);
+    });
+    joined = next;
+    result.sort(Comparator.comparing(Series::labels));
+    return List.copyOf(result);
+  }
 
-    @Override
-    public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
-        return stored.damaged(fromExclusive, toInclusive);
-    }
+  @Override
+  public List<DamagedSeries> damaged(long fromExclusive, long toInclusive) {
+    return stored.damaged(fromExclusive, toInclusive);
+  }
 
-    @Override
-    public boolean isOutdated() {
-        return stored.isOutdated();
-    }
+  @Override
+  public boolean isOutdated() {
+    return stored.isOutdated();
+  }
 
-    @Override
-    public void close() {
-        stored.close();
-    }
+  @Override
+  public void close() {
+    stored.close();
+  }
 }

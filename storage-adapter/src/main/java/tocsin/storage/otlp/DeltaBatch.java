@@ -1,14 +1,5 @@
 package tocsin.storage.otlp;
 
-import tocsin.labels.Labels;
-import tocsin.promql.histogram.Histograms;
-import tocsin.promql.value.FloatHistogram;
-import tocsin.storage.head.AppendResult;
-import tocsin.storage.head.Batch;
-import tocsin.storage.head.LabelKey;
-import tocsin.storage.head.RefusedSeriesException;
-import tocsin.storage.otlp.StoredTotals.Lookup;
-
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +9,14 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import tocsin.labels.Labels;
+import tocsin.promql.histogram.Histograms;
+import tocsin.promql.value.FloatHistogram;
+import tocsin.storage.head.AppendResult;
+import tocsin.storage.head.Batch;
+import tocsin.storage.head.LabelKey;
+import tocsin.storage.head.RefusedSeriesException;
+import tocsin.storage.otlp.StoredTotals.Lookup;
 
 /// Converts the delta points of one request to cumulative samples. Confined to its thread.
 ///
@@ -42,185 +41,179 @@ import java.util.function.Consumer;
 /// - Every counted point has a sample at its timestamp. That is how a retry is recognized.
 /// - No sample is ever replaced, and none is lower than an earlier one unless a delta is negative.
 final class DeltaBatch {
-    /// Limits the memory of the waiting deltas, and the size of a lookup.
-    private static final long MAX_PENDING_BYTES = 2 << 20;
+  /// Limits the memory of the waiting deltas, and the size of a lookup.
+  private static final long MAX_PENDING_BYTES = 2 << 20;
 
-    private static final long DELTA_BYTES = 200;
+  private static final long DELTA_BYTES = 200;
 
-    private final Batch batch;
-    private final StoredTotals stored;
-    private final Lock lock;
-    private final PeerTotals peers;
-    private final Map<Labels, List<Delta>> pending = new LinkedHashMap<>();
-    private long pendingBytes;
+  private final Batch batch;
+  private final StoredTotals stored;
+  private final Lock lock;
+  private final PeerTotals peers;
+  private final Map<Labels, List<Delta>> pending = new LinkedHashMap<>();
+  private long pendingBytes;
 
-    /// Asks the other members for their totals.
-    interface PeerTotals {
-        /// The peers of a member that converts on its own.
-        PeerTotals NONE =
-                new PeerTotals() {
-                    @Override
-                    public boolean exist() {
-                        return false;
-                    }
+  /// Asks the other members for their totals.
+  interface PeerTotals {
+    /// The peers of a member that converts on its own.
+    PeerTotals NONE =
+        new PeerTotals() {
+          @Override
+          public boolean exist() {
+            return false;
+          }
 
-                    @Override
-                    public Map<Labels, Map<Long, Total>> read(List<Lookup> lookups) {
-                        return Map.of();
-                    }
-                };
+          @Override
+          public Map<Labels, Map<Long, Total>> read(List<Lookup> lookups) {
+            return Map.of();
+          }
+        };
 
-        /// Whether there is anyone to ask.
-        boolean exist();
+    /// Whether there is anyone to ask.
+    boolean exist();
 
-        /// Returns the totals by series and timestamp; nothing for a series that no peer has.
-        Map<Labels, Map<Long, Total>> read(List<Lookup> lookups) throws IOException;
+    /// Returns the totals by series and timestamp; nothing for a series that no peer has.
+    Map<Labels, Map<Long, Total>> read(List<Lookup> lookups) throws IOException;
+  }
+
+  /// Takes the samples of one point.
+  interface Point {
+    void add(Labels series, long at, Total delta) throws IOException;
+  }
+
+  /// One sample of a point.
+  ///
+  /// @param start the start of its period; 0 if it is unknown
+  private record Delta(long start, long at, Total change, Consumer<String> rejection) {}
+
+  /// Creates a batch that appends to `batch`, whose selected series it changes.
+  DeltaBatch(Batch batch, StoredTotals stored, Lock lock, PeerTotals peers) {
+    this.batch = batch;
+    this.stored = stored;
+    this.lock = lock;
+    this.peers = peers;
+  }
+
+  /// Begins a point. Errors go to `rejection`, at the latest during [#flush].
+  Point point(OtlpPoint.Basis basis, Consumer<String> rejection) {
+    long start = OtlpPointReader.millis(basis.startNanos());
+    return (series, at, change) -> add(series, new Delta(start, at, change, rejection));
+  }
+
+  private void add(Labels series, Delta delta) throws IOException {
+    if (!delta.change().isFinite()) {
+      delta.rejection().accept("a delta that is not a finite number for series " + series);
+      return;
     }
-
-    /// Takes the samples of one point.
-    interface Point {
-        void add(Labels series, long at, Total delta) throws IOException;
+    pending.computeIfAbsent(series, _ -> new ArrayList<>()).add(delta);
+    FloatHistogram histogram = delta.change().histogram();
+    pendingBytes += DELTA_BYTES + (histogram == null ? 0 : 16L * Histograms.samples(histogram));
+    series.forEachLabel((name, value) -> pendingBytes += name.length() + value.length());
+    if (pendingBytes > MAX_PENDING_BYTES) {
+      flush();
     }
+  }
 
-    /// One sample of a point.
-    ///
-    /// @param start the start of its period; 0 if it is unknown
-    private record Delta(long start, long at, Total change, Consumer<String> rejection) {}
-
-    /// Creates a batch that appends to `batch`, whose selected series it changes.
-    DeltaBatch(Batch batch, StoredTotals stored, Lock lock, PeerTotals peers) {
-        this.batch = batch;
-        this.stored = stored;
-        this.lock = lock;
-        this.peers = peers;
-    }
-
-    /// Begins a point. Errors go to `rejection`, at the latest during [#flush].
-    Point point(OtlpPoint.Basis basis, Consumer<String> rejection) {
-        long start = OtlpPointReader.millis(basis.startNanos());
-        return (series, at, change) -> add(series, new Delta(start, at, change, rejection));
-    }
-
-    private void add(Labels series, Delta delta) throws IOException {
-        if (!delta.change().isFinite()) {
-            delta.rejection().accept("a delta that is not a finite number for series " + series);
-            return;
+  /// Appends the samples for all waiting deltas.
+  void flush() throws IOException {
+    pending.values().forEach(deltas -> deltas.sort(Comparator.comparingLong(Delta::at)));
+    Map<Labels, Map<Long, Total>> elsewhere = peers.exist() ? peers.read(uncertain()) : Map.of();
+    for (var entry : pending.entrySet()) {
+      Labels series = entry.getKey();
+      List<Delta> deltas = entry.getValue();
+      lock.lock();
+      try {
+        NavigableMap<Long, Total> totals = stored.read(new Lookup(series, deltas.getFirst().at()));
+        elsewhere.getOrDefault(series, Map.of()).forEach(totals::putIfAbsent);
+        for (Delta delta : deltas) {
+          convert(series, delta, totals);
         }
-        pending.computeIfAbsent(series, _ -> new ArrayList<>()).add(delta);
-        FloatHistogram histogram = delta.change().histogram();
-        pendingBytes += DELTA_BYTES + (histogram == null ? 0 : 16L * Histograms.samples(histogram));
-        series.forEachLabel((name, value) -> pendingBytes += name.length() + value.length());
-        if (pendingBytes > MAX_PENDING_BYTES) {
-            flush();
-        }
+      } finally {
+        lock.unlock();
+      }
     }
+    pending.clear();
+    pendingBytes = 0;
+  }
 
-    /// Appends the samples for all waiting deltas.
-    void flush() throws IOException {
-        pending.values().forEach(deltas -> deltas.sort(Comparator.comparingLong(Delta::at)));
-        Map<Labels, Map<Long, Total>> elsewhere =
-                peers.exist() ? peers.read(uncertain()) : Map.of();
-        for (var entry : pending.entrySet()) {
-            Labels series = entry.getKey();
-            List<Delta> deltas = entry.getValue();
-            lock.lock();
-            try {
-                NavigableMap<Long, Total> totals =
-                        stored.read(new Lookup(series, deltas.getFirst().at()));
-                elsewhere.getOrDefault(series, Map.of()).forEach(totals::putIfAbsent);
-                for (Delta delta : deltas) {
-                    convert(series, delta, totals);
-                }
-            } finally {
-                lock.unlock();
-            }
-        }
-        pending.clear();
-        pendingBytes = 0;
+  /// The series whose last sample here may not be their last.
+  private List<Lookup> uncertain() throws IOException {
+    var lookups = new ArrayList<Lookup>();
+    for (var entry : pending.entrySet()) {
+      Delta first = entry.getValue().getFirst();
+      var lookup = new Lookup(entry.getKey(), first.at());
+      NavigableMap<Long, Total> totals = stored.read(lookup);
+      if (totals.isEmpty() || totals.lastKey() != first.start()) {
+        lookups.add(lookup);
+      }
     }
+    return lookups;
+  }
 
-    /// The series whose last sample here may not be their last.
-    private List<Lookup> uncertain() throws IOException {
-        var lookups = new ArrayList<Lookup>();
-        for (var entry : pending.entrySet()) {
-            Delta first = entry.getValue().getFirst();
-            var lookup = new Lookup(entry.getKey(), first.at());
-            NavigableMap<Long, Total> totals = stored.read(lookup);
-            if (totals.isEmpty() || totals.lastKey() != first.start()) {
-                lookups.add(lookup);
-            }
-        }
-        return lookups;
+  private void convert(Labels series, Delta delta, NavigableMap<Long, Total> totals)
+      throws IOException {
+    try {
+      batch.on(LabelKey.of(series));
+      AppendResult verdict = append(delta, totals);
+      if (!verdict.isStored()) {
+        delta.rejection().accept(verdict.message() + " for series " + series);
+      }
+    } catch (RefusedSeriesException e) {
+      delta.rejection().accept(String.valueOf(e.getMessage()));
     }
+  }
 
-    private void convert(Labels series, Delta delta, NavigableMap<Long, Total> totals)
-            throws IOException {
-        try {
-            batch.on(LabelKey.of(series));
-            AppendResult verdict = append(delta, totals);
-            if (!verdict.isStored()) {
-                delta.rejection().accept(verdict.message() + " for series " + series);
-            }
-        } catch (RefusedSeriesException e) {
-            delta.rejection().accept(String.valueOf(e.getMessage()));
-        }
+  private AppendResult append(Delta delta, NavigableMap<Long, Total> totals)
+      throws RefusedSeriesException, IOException {
+    Total change = delta.change();
+    if (totals.isEmpty()) {
+      storeAtStart(delta, change.zero(), totals);
+      if (totals.isEmpty() && batch.takesStart(delta.at() - 1, delta.at())) {
+        // The start is unknown or too old, but the total was zero before this point.
+        store(delta.at() - 1, change.zero(), totals);
+      }
+      return store(delta.at(), change, totals);
     }
+    Map.Entry<Long, Total> last = totals.lastEntry();
+    if (delta.at() > last.getKey()) {
+      if (delta.start() > last.getKey()) {
+        storeAtStart(delta, last.getValue(), totals);
+      }
+      return store(delta.at(), last.getValue().plus(change), totals);
+    }
+    Map.Entry<Long, Total> previous = totals.lowerEntry(delta.at());
+    Total before = previous == null ? change.zero() : previous.getValue();
+    Total present = totals.get(delta.at());
+    if (present != null) {
+      boolean isRetry =
+          present.amount() == before.plus(change).amount() || present.amount() == before.amount();
+      return isRetry ? AppendResult.SAME : AppendResult.DUPLICATE;
+    }
+    AppendResult marked = store(delta.at(), before, totals);
+    return marked.isStored()
+        ? store(last.getKey() + 1, last.getValue().plus(change), totals)
+        : marked;
+  }
 
-    private AppendResult append(Delta delta, NavigableMap<Long, Total> totals)
-            throws RefusedSeriesException, IOException {
-        Total change = delta.change();
-        if (totals.isEmpty()) {
-            storeAtStart(delta, change.zero(), totals);
-            if (totals.isEmpty() && batch.takesStart(delta.at() - 1, delta.at())) {
-                // The start is unknown or too old, but the total was zero before this point.
-                store(delta.at() - 1, change.zero(), totals);
-            }
-            return store(delta.at(), change, totals);
-        }
-        Map.Entry<Long, Total> last = totals.lastEntry();
-        if (delta.at() > last.getKey()) {
-            if (delta.start() > last.getKey()) {
-                storeAtStart(delta, last.getValue(), totals);
-            }
-            return store(delta.at(), last.getValue().plus(change), totals);
-        }
-        Map.Entry<Long, Total> previous = totals.lowerEntry(delta.at());
-        Total before = previous == null ? change.zero() : previous.getValue();
-        Total present = totals.get(delta.at());
-        if (present != null) {
-            boolean isRetry =
-                    present.amount() == before.plus(change).amount()
-                            || present.amount() == before.amount();
-            return isRetry ? AppendResult.SAME : AppendResult.DUPLICATE;
-        }
-        AppendResult marked = store(delta.at(), before, totals);
-        return marked.isStored()
-                ? store(last.getKey() + 1, last.getValue().plus(change), totals)
-                : marked;
+  private void storeAtStart(Delta delta, Total total, NavigableMap<Long, Total> totals)
+      throws RefusedSeriesException, IOException {
+    // The start itself is the timestamp of the previous point, which may yet arrive.
+    long at = delta.start() + 1;
+    if (delta.start() != 0 && at < delta.at() && batch.takesStart(at, delta.at())) {
+      store(at, total, totals);
     }
+  }
 
-    private void storeAtStart(Delta delta, Total total, NavigableMap<Long, Total> totals)
-            throws RefusedSeriesException, IOException {
-        // The start itself is the timestamp of the previous point, which may yet arrive.
-        long at = delta.start() + 1;
-        if (delta.start() != 0 && at < delta.at() && batch.takesStart(at, delta.at())) {
-            store(at, total, totals);
-        }
+  private AppendResult store(long at, Total total, NavigableMap<Long, Total> totals)
+      throws RefusedSeriesException, IOException {
+    FloatHistogram histogram = total.histogram();
+    AppendResult verdict =
+        histogram == null
+            ? batch.add(at, total.value())
+            : batch.add(at, Histograms.hinted(histogram, FloatHistogram.CounterResetHint.UNKNOWN));
+    if (verdict.isStored()) {
+      totals.put(at, total);
     }
-
-    private AppendResult store(long at, Total total, NavigableMap<Long, Total> totals)
-            throws RefusedSeriesException, IOException {
-        FloatHistogram histogram = total.histogram();
-        AppendResult verdict =
-                histogram == null
-                        ? batch.add(at, total.value())
-                        : batch.add(
-                                at,
-                                Histograms.hinted(
-                                        histogram, FloatHistogram.CounterResetHint.UNKNOWN));
-        if (verdict.isStored()) {
-            totals.put(at, total);
-        }
-        return verdict;
-    }
+    return verdict;
+  }
 }

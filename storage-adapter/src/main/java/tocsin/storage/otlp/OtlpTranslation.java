@@ -17,36 +17,27 @@ import java.util.Set;
 /// @param keepsUnderscores whether repeated underscores are preserved
 /// @param lookback the query lookback; `target_info` is written twice in each
 public record OtlpTranslation(
-        boolean escapesNames,
-        boolean addsSuffixes,
-        boolean promotesAll,
-        Set<String> attributes,
-        boolean keepsIdentifying,
-        boolean customBuckets,
-        boolean promotesScope,
-        boolean prefixesUnderscore,
-        boolean keepsUnderscores,
-        Duration lookback) {
-    /// Upstream's defaults.
-    public static final OtlpTranslation DEFAULT =
-            new OtlpTranslation(
-                    true,
-                    true,
-                    false,
-                    Set.of(),
-                    false,
-                    false,
-                    false,
-                    true,
-                    true,
-                    Duration.ofMinutes(5));
+    boolean escapesNames,
+    boolean addsSuffixes,
+    boolean promotesAll,
+    Set<String> attributes,
+    boolean keepsIdentifying,
+    boolean customBuckets,
+    boolean promotesScope,
+    boolean prefixesUnderscore,
+    boolean keepsUnderscores,
+    Duration lookback) {
+  /// Upstream's defaults.
+  public static final OtlpTranslation DEFAULT =
+      new OtlpTranslation(
+          true, true, false, Set.of(), false, false, false, true, true, Duration.ofMinutes(5));
 
-    /// Copies the names.
-    public OtlpTranslation {
-        attributes = Set.copyOf(attributes);
-    }
+  /// Copies the names.
+  public OtlpTranslation {
+    attributes = Set.copyOf(attributes);
+  }
 
-    boolean promotes(String attribute) {
-        return promotesAll != attributes.contains(attribute);
-    }
+  boolean promotes(String attribute) {
+    return promotesAll != attributes.contains(attribute);
+  }
 }

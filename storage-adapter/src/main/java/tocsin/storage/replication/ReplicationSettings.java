@@ -14,40 +14,39 @@ import java.time.Duration;
 ///   instead
 /// @param copyBytesPerSecond the throttle for copies, or 0 for none
 public record ReplicationSettings(
-        Duration pollInterval,
-        Duration peerTimeout,
-        Duration retryInterval,
-        Duration copyTimeout,
-        int logBytes,
-        long copyBytesPerSecond) {
-    /// Checks that an idle stream counts as current.
-    public ReplicationSettings {
-        if (peerTimeout.compareTo(pollInterval.multipliedBy(3)) < 0) {
-            throw new IllegalArgumentException("peerTimeout must be at least three poll intervals");
-        }
+    Duration pollInterval,
+    Duration peerTimeout,
+    Duration retryInterval,
+    Duration copyTimeout,
+    int logBytes,
+    long copyBytesPerSecond) {
+  /// Checks that an idle stream counts as current.
+  public ReplicationSettings {
+    if (peerTimeout.compareTo(pollInterval.multipliedBy(3)) < 0) {
+      throw new IllegalArgumentException("peerTimeout must be at least three poll intervals");
     }
+  }
 
-    /// The defaults with the given throttle.
-    public static ReplicationSettings withCopyRate(long bytesPerSecond) {
-        return new ReplicationSettings(
-                Duration.ofSeconds(1),
-                Duration.ofSeconds(5),
-                Duration.ofMillis(250),
-                Duration.ofMinutes(2),
-                8 << 20,
-                bytesPerSecond);
-    }
+  /// The defaults with the given throttle.
+  public static ReplicationSettings withCopyRate(long bytesPerSecond) {
+    return new ReplicationSettings(
+        Duration.ofSeconds(1),
+        Duration.ofSeconds(5),
+        Duration.ofMillis(250),
+        Duration.ofMinutes(2),
+        8 << 20,
+        bytesPerSecond);
+  }
 
-    /// How often a member copies what a peer has received from a member that it cannot reach
-    /// itself, and looks for needed blocks. Each such copy reads the newest chunk of every series.
-    Duration recheckInterval() {
-        return pollInterval.multipliedBy(30);
-    }
+  /// How often a member copies what a peer has received from a member that it cannot reach itself,
+  /// and looks for needed blocks. Each such copy reads the newest chunk of every series.
+  Duration recheckInterval() {
+    return pollInterval.multipliedBy(30);
+  }
 
-    /// How far before its cursor a copy starts. Cursors keep advancing for up to `peerTimeout`
-    /// after a third member has stopped responding, and that member's last batches must be
-    /// included.
-    Duration copyOverlap() {
-        return peerTimeout.multipliedBy(2);
-    }
+  /// How far before its cursor a copy starts. Cursors keep advancing for up to `peerTimeout` after
+  /// a third member has stopped responding, and that member's last batches must be included.
+  Duration copyOverlap() {
+    return peerTimeout.multipliedBy(2);
+  }
 }

@@ -8,8 +8,8 @@ import tocsin.rules.SampleCoverage;
 /// @param pendingSeries the series that remain in the running copy of a peer's head
 /// @param pendingBlocks the blocks that remain to be copied
 public record ReplicationStatus(long completeSince, int pendingSeries, int pendingBlocks) {
-    /// Whether this member lacks nothing.
-    public boolean isComplete() {
-        return completeSince == SampleCoverage.ALL;
-    }
+  /// Whether this member lacks nothing.
+  public boolean isComplete() {
+    return completeSince == SampleCoverage.ALL;
+  }
 }

@@ -11,71 +11,71 @@ import java.util.Set;
 
 /// Delegates to another file system, but has its own provider.
 final class OneProviderFileSystem extends FileSystem {
-    private final FileSystemProvider provider;
-    private final FileSystem rest;
+  private final FileSystemProvider provider;
+  private final FileSystem rest;
 
-    OneProviderFileSystem(FileSystemProvider provider, FileSystem rest) {
-        this.provider = provider;
-        this.rest = rest;
-    }
+  OneProviderFileSystem(FileSystemProvider provider, FileSystem rest) {
+    this.provider = provider;
+    this.rest = rest;
+  }
 
-    @Override
-    public FileSystemProvider provider() {
-        return provider;
-    }
+  @Override
+  public FileSystemProvider provider() {
+    return provider;
+  }
 
-    @Override
-    public void close() {
-        throw new UnsupportedOperationException();
-    }
+  @Override
+  public void close() {
+    throw new UnsupportedOperationException();
+  }
 
-    @Override
-    public boolean isOpen() {
-        return true;
-    }
+  @Override
+  public boolean isOpen() {
+    return true;
+  }
 
-    @Override
-    public boolean isReadOnly() {
-        return false;
-    }
+  @Override
+  public boolean isReadOnly() {
+    return false;
+  }
 
-    @Override
-    public String getSeparator() {
-        return rest.getSeparator();
-    }
+  @Override
+  public String getSeparator() {
+    return rest.getSeparator();
+  }
 
-    @Override
-    public Iterable<Path> getRootDirectories() {
-        return rest.getRootDirectories();
-    }
+  @Override
+  public Iterable<Path> getRootDirectories() {
+    return rest.getRootDirectories();
+  }
 
-    @Override
-    public Iterable<FileStore> getFileStores() {
-        return rest.getFileStores();
-    }
+  @Override
+  public Iterable<FileStore> getFileStores() {
+    return rest.getFileStores();
+  }
 
-    @Override
-    public Set<String> supportedFileAttributeViews() {
-        return rest.supportedFileAttributeViews();
-    }
+  @Override
+  public Set<String> supportedFileAttributeViews() {
+    return rest.supportedFileAttributeViews();
+  }
 
-    @Override
-    public Path getPath(String first, String... more) {
-        throw new UnsupportedOperationException();
-    }
+  @Override
+  public Path getPath(String first, String... more) {
+    throw new UnsupportedOperationException();
+  }
 
-    @Override
-    public PathMatcher getPathMatcher(String pattern) {
-        throw new UnsupportedOperationException();
-    }
+  @Override
+  public PathMatcher getPathMatcher(String pattern) {
+    throw new UnsupportedOperationException();
+  }
 
-    @Override
-    public UserPrincipalLookupService getUserPrincipalLookupService() {
-        throw new UnsupportedOperationException();
-    }
+  @Override
+  public UserPrincipalLookupService getUserPrincipalLookupService() {
+    throw new UnsupportedOperationException();
+  }
 
-    @Override
-    public WatchService newWatchService() {
-        throw new UnsupportedOperationException();
-    }
+  @Override
+  public WatchService newWatchService() {
+    throw new UnsupportedOperationException();
+  }
 }

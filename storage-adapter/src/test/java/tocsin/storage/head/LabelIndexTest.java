@@ -2,8 +2,12 @@ package tocsin.storage.head;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
-
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.MatchType;
@@ -11,102 +15,96 @@ import tocsin.labels.Matcher;
 import tocsin.promql.source.CancellationCheck;
 import tocsin.storage.match.ValueTest;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.List;
-import java.util.SplittableRandom;
-import java.util.concurrent.atomic.LongAdder;
-
 class LabelIndexTest {
-    private static final List<String> EXPRESSIONS =
-            List.of("", ".*", ".+", "v1", "v1|v2", "v1.*", ".*[0-4]$", "v[12]?", "(v3)?", "x.*");
+  private static final List<String> EXPRESSIONS =
+      List.of("", ".*", ".+", "v1", "v1|v2", "v1.*", ".*[0-4]$", "v[12]?", "(v3)?", "x.*");
 
-    /// Some labels have a few values, one has hundreds, and any may be missing.
-    private static Labels labels(SplittableRandom random, int number) {
-        var labels = new LabelsBuilder().set("__name__", "m" + number % 7);
-        if (random.nextInt(4) > 0) {
-            labels.set("few", "v" + random.nextInt(4));
-        }
-        if (random.nextInt(4) > 0) {
-            labels.set("many", "v" + number);
-        }
-        return labels.build();
+  /// Some labels have a few values, one has hundreds, and any may be missing.
+  private static Labels labels(SplittableRandom random, int number) {
+    var labels = new LabelsBuilder().set("__name__", "m" + number % 7);
+    if (random.nextInt(4) > 0) {
+      labels.set("few", "v" + random.nextInt(4));
     }
-
-    private static Matcher matcher(SplittableRandom random) {
-        String name = List.of("__name__", "few", "many", "none").get(random.nextInt(4));
-        String value = name.equals("__name__") ? "m" + random.nextInt(7) : "v" + random.nextInt(9);
-        MatchType type = List.of(MatchType.values()).get(random.nextInt(MatchType.values().length));
-        boolean regex = type == MatchType.MATCHES || type == MatchType.NOT_MATCHES;
-        return Matcher.promql(
-                type, name, regex ? EXPRESSIONS.get(random.nextInt(EXPRESSIONS.size())) : value);
+    if (random.nextInt(4) > 0) {
+      labels.set("many", "v" + number);
     }
+    return labels.build();
+  }
 
-    @Test
-    void searchMatchesALinearScan() {
-        var random = new SplittableRandom(5);
-        var index = new LabelIndex();
-        var all = new ArrayList<Labels>();
-        for (int i = 0; i < 400; i++) {
-            Labels labels = labels(random, i);
-            if (!all.contains(labels)) {
-                all.add(labels);
-                index.add(labels, labels.hashCode(), _ -> {});
-            }
-        }
-        for (int round = 0; round < 5_000; round++) {
-            var matchers = new ArrayList<Matcher>();
-            for (int left = 1 + random.nextInt(4); left > 0; left--) {
-                matchers.add(matcher(random));
-            }
-            LabelIndex.Found found =
-                    index.find(ValueTest.of(matchers), List.of(), CancellationCheck.ENDLESS);
-            assertThat(found.series().stream().map(MemSeries::labels))
-                    .as("%s", matchers)
-                    .containsExactlyInAnyOrderElementsOf(
-                            all.stream().filter(labels -> Matcher.all(matchers, labels)).toList());
-        }
+  private static Matcher matcher(SplittableRandom random) {
+    String name = List.of("__name__", "few", "many", "none").get(random.nextInt(4));
+    String value = name.equals("__name__") ? "m" + random.nextInt(7) : "v" + random.nextInt(9);
+    MatchType type = List.of(MatchType.values()).get(random.nextInt(MatchType.values().length));
+    boolean regex = type == MatchType.MATCHES || type == MatchType.NOT_MATCHES;
+    return Matcher.promql(
+        type, name, regex ? EXPRESSIONS.get(random.nextInt(EXPRESSIONS.size())) : value);
+  }
+
+  @Test
+  void searchMatchesALinearScan() {
+    var random = new SplittableRandom(5);
+    var index = new LabelIndex();
+    var all = new ArrayList<Labels>();
+    for (int i = 0; i < 400; i++) {
+      Labels labels = labels(random, i);
+      if (!all.contains(labels)) {
+        all.add(labels);
+        index.add(labels, labels.hashCode(), _ -> {});
+      }
     }
-
-    private static List<MemSeries> add(
-            LabelIndex index, String metric, int count, SplittableRandom random) {
-        return random.longs(count)
-                .mapToObj(
-                        id -> index.add(Labels.of("__name__", metric, "id", "v" + id), id, _ -> {}))
-                .toList();
+    for (int round = 0; round < 5_000; round++) {
+      var matchers = new ArrayList<Matcher>();
+      for (int left = 1 + random.nextInt(4); left > 0; left--) {
+        matchers.add(matcher(random));
+      }
+      LabelIndex.Found found =
+          index.find(ValueTest.of(matchers), List.of(), CancellationCheck.ENDLESS);
+      assertThat(found.series().stream().map(MemSeries::labels))
+          .as("%s", matchers)
+          .containsExactlyInAnyOrderElementsOf(
+              all.stream().filter(labels -> Matcher.all(matchers, labels)).toList());
     }
+  }
 
-    @Test
-    void aSelectorFollowsChurn() {
-        var random = new SplittableRandom(6);
-        var index = new LabelIndex();
-        var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
-        var live = new ArrayList<MemSeries>();
-        for (int round = 0; round < 100; round++) {
-            live.addAll(add(index, "a", random.nextInt(3) * 10, random));
-            add(index, "b", random.nextInt(4) == 0 ? 1_100 : 5, random);
-            if (random.nextBoolean()) {
-                var dropped = live.stream().filter(_ -> random.nextInt(4) == 0).toList();
-                index.drop(dropped);
-                live.removeAll(dropped);
-            }
-            live.sort(Comparator.comparing(MemSeries::labels));
+  private static List<MemSeries> add(
+      LabelIndex index, String metric, int count, SplittableRandom random) {
+    return random
+        .longs(count)
+        .mapToObj(id -> index.add(Labels.of("__name__", metric, "id", "v" + id), id, _ -> {}))
+        .toList();
+  }
 
-            assertThat(selector.series(CancellationCheck.ENDLESS)).isEqualTo(live);
-        }
+  @Test
+  void aSelectorFollowsChurn() {
+    var random = new SplittableRandom(6);
+    var index = new LabelIndex();
+    var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
+    var live = new ArrayList<MemSeries>();
+    for (int round = 0; round < 100; round++) {
+      live.addAll(add(index, "a", random.nextInt(3) * 10, random));
+      add(index, "b", random.nextInt(4) == 0 ? 1_100 : 5, random);
+      if (random.nextBoolean()) {
+        var dropped = live.stream().filter(_ -> random.nextInt(4) == 0).toList();
+        index.drop(dropped);
+        live.removeAll(dropped);
+      }
+      live.sort(Comparator.comparing(MemSeries::labels));
+
+      assertThat(selector.series(CancellationCheck.ENDLESS)).isEqualTo(live);
     }
+  }
 
-    @Test
-    void churnOfOtherMetricsDoesNotSortASelectionAgain() {
-        var random = new SplittableRandom(7);
-        var index = new LabelIndex();
-        add(index, "a", 1_000, random);
-        var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
-        List<MemSeries> first = selector.series(CancellationCheck.ENDLESS);
-        index.drop(add(index, "b", 2_000, random).subList(0, 10));
+  @Test
+  void churnOfOtherMetricsDoesNotSortASelectionAgain() {
+    var random = new SplittableRandom(7);
+    var index = new LabelIndex();
+    add(index, "a", 1_000, random);
+    var selector = new HeadSelector(index, List.of(Matcher.equal("__name__", "a")));
+    List<MemSeries> first = selector.series(CancellationCheck.ENDLESS);
+    index.drop(add(index, "b", 2_000, random).subList(0, 10));
 
-        var work = new LongAdder();
-        assertThat(selector.series(work::add)).isSameAs(first);
-        assertThat(work.sum()).isLessThan(2L * first.size());
-    }
+    var work = new LongAdder();
+    assertThat(selector.series(work::add)).isSameAs(first);
+    assertThat(work.sum()).isLessThan(2L * first.size());
+  }
 }

@@ -1,5 +1,17 @@
 package tocsin.simulation;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import tocsin.alert.Alert;
 import tocsin.cluster.ClusterTiming;
 import tocsin.labels.Labels;
@@ -13,367 +25,339 @@ import tocsin.simulation.DeliveryInvariants.Invariant;
 import tocsin.simulation.DeliveryInvariants.Request;
 import tocsin.simulation.RandomRouting.Endpoint;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.function.Consumer;
-
 /// Runs alerts through a cluster with production timeouts and a [RandomRouting], injects faults,
 /// and checks the [DeliveryInvariants]. Each seed enables only some kinds of fault, because cluster
 /// faults excuse duplicates.
 final class DeliveryScenario {
-    private static final int ROUNDS = 35;
-    private static final Duration ROUND = Duration.ofSeconds(2);
-    private static final int MAX_DRAIN_ROUNDS = 600;
-    private static final int QUIET_ROUNDS = 10;
+  private static final int ROUNDS = 35;
+  private static final Duration ROUND = Duration.ofSeconds(2);
+  private static final int MAX_DRAIN_ROUNDS = 600;
+  private static final int QUIET_ROUNDS = 10;
 
-    /// Rounds within which a member flushes an alert, also across the change from the day route to
-    /// the night route, and persists it.
-    private static final long DUE_ROUNDS =
-            2 * RandomRouting.MAX_GROUP_INTERVAL.dividedBy(ROUND) + 3;
+  /// Rounds within which a member flushes an alert, also across the change from the day route to
+  /// the night route, and persists it.
+  private static final long DUE_ROUNDS = 2 * RandomRouting.MAX_GROUP_INTERVAL.dividedBy(ROUND) + 3;
 
-    private final SplittableRandom random;
-    private final Set<Fault> enabled = EnumSet.noneOf(Fault.class);
-    private final RandomRouting routing;
-    private final DeliveryInvariants invariants;
-    private final PipelineCluster cluster;
-    private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
-    private final Map<Endpoint, Outage> outages = new HashMap<>();
-    private final Map<SimMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
-    private final Consumer<String> trace;
-    private boolean networkFault;
+  private final SplittableRandom random;
+  private final Set<Fault> enabled = EnumSet.noneOf(Fault.class);
+  private final RandomRouting routing;
+  private final DeliveryInvariants invariants;
+  private final PipelineCluster cluster;
+  private final Map<Labels, Episode> alerts = new LinkedHashMap<>();
+  private final Map<Endpoint, Outage> outages = new HashMap<>();
+  private final Map<SimMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
+  private final Consumer<String> trace;
+  private boolean networkFault;
 
-    private enum Fault {
-        CRASH,
-        PARTITION,
-        PAUSE,
-        FULL_DISK,
-        OUTAGE,
-        THROTTLING,
-        REJECTION,
-        LOST_RESPONSE,
-        SILENCE,
-        RELOAD,
-        SLOW_NETWORK,
-        SLOW_RECEIVER
+  private enum Fault {
+    CRASH,
+    PARTITION,
+    PAUSE,
+    FULL_DISK,
+    OUTAGE,
+    THROTTLING,
+    REJECTION,
+    LOST_RESPONSE,
+    SILENCE,
+    RELOAD,
+    SLOW_NETWORK,
+    SLOW_RECEIVER
+  }
+
+  private record Outage(Instant until, SendResult response) {}
+
+  /// The result of one seed.
+  record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
+
+  private DeliveryScenario(long seed, Consumer<String> trace) {
+    this.random = new SplittableRandom(seed);
+    this.trace = trace;
+    for (Fault fault : Fault.values()) {
+      if (random.nextInt(4) < (fault == Fault.OUTAGE ? 3 : 1)) {
+        enabled.add(fault);
+      }
     }
-
-    private record Outage(Instant until, SendResult response) {}
-
-    /// The result of one seed.
-    record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
-
-    private DeliveryScenario(long seed, Consumer<String> trace) {
-        this.random = new SplittableRandom(seed);
-        this.trace = trace;
-        for (Fault fault : Fault.values()) {
-            if (random.nextInt(4) < (fault == Fault.OUTAGE ? 3 : 1)) {
-                enabled.add(fault);
-            }
-        }
-        this.routing = new RandomRouting(random.split());
-        this.invariants = new DeliveryInvariants(routing);
-        this.cluster =
-                new PipelineCluster(
-                        random.nextLong(),
-                        pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
-                        (member, _) -> config(member),
-                        ClusterTiming.DEFAULT.peerTimeout());
-        if (enabled.contains(Fault.SLOW_NETWORK)) {
-            cluster.network.slowest(Duration.ofMillis(200));
-        }
-        if (enabled.contains(Fault.SLOW_RECEIVER)) {
-            cluster.receiver.maxLatency(Duration.ofSeconds(3));
-        }
-        trace.accept(String.valueOf(List.of(cluster.names(), enabled, routing)));
+    this.routing = new RandomRouting(random.split());
+    this.invariants = new DeliveryInvariants(routing);
+    this.cluster =
+        new PipelineCluster(
+            random.nextLong(),
+            pick(List.of(1, 1, 2, 2, 3, 3, 3, 4)),
+            (member, _) -> config(member),
+            ClusterTiming.DEFAULT.peerTimeout());
+    if (enabled.contains(Fault.SLOW_NETWORK)) {
+      cluster.network.slowest(Duration.ofMillis(200));
     }
-
-    /// Runs a seed, and passes its configuration, faults and requests to `trace`.
-    static Verdict run(long seed, Consumer<String> trace) {
-        var scenario = new DeliveryScenario(seed, trace);
-        try (var _ = scenario.cluster) {
-            scenario.run();
-        }
-        DeliveryInvariants result = scenario.invariants;
-        return new Verdict(seed, result.requests(), result.duplicates(), result.violations());
+    if (enabled.contains(Fault.SLOW_RECEIVER)) {
+      cluster.receiver.maxLatency(Duration.ofSeconds(3));
     }
+    trace.accept(String.valueOf(List.of(cluster.names(), enabled, routing)));
+  }
 
-    private void run() {
-        cluster.advance(Duration.ofSeconds(6));
-        fire("Group0", "first");
-        for (int round = 0; round < ROUNDS; round++) {
-            Fault fault = pick(List.of(Fault.values()));
-            if (enabled.contains(fault)) {
-                inject(fault);
-            } else if (random.nextInt(5) == 0) {
-                heal();
-            }
-            changeAlerts(round);
-            advance();
-        }
+  /// Runs a seed, and passes its configuration, faults and requests to `trace`.
+  static Verdict run(long seed, Consumer<String> trace) {
+    var scenario = new DeliveryScenario(seed, trace);
+    try (var _ = scenario.cluster) {
+      scenario.run();
+    }
+    DeliveryInvariants result = scenario.invariants;
+    return new Verdict(seed, result.requests(), result.duplicates(), result.violations());
+  }
+
+  private void run() {
+    cluster.advance(Duration.ofSeconds(6));
+    fire("Group0", "first");
+    for (int round = 0; round < ROUNDS; round++) {
+      Fault fault = pick(List.of(Fault.values()));
+      if (enabled.contains(fault)) {
+        inject(fault);
+      } else if (random.nextInt(5) == 0) {
         heal();
-        firing().forEach(this::resolve);
-        drain();
-        invariants.checkDelivered();
-        if (routing.hasDefaultPolicies()
-                && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE).containsAll(enabled)) {
-            invariants.checkRetries();
-        }
-        // Empty disks stand for an expired notification log.
-        cluster.names().forEach(cluster.members::loseDisk);
-        cluster.members.startAll();
-        invariants.clusterFault(now());
-        fire("Group0", "first");
-        cluster.advance(Duration.ofSeconds(6));
+      }
+      changeAlerts(round);
+      advance();
     }
-
-    private PipelineConfig config(String member) {
-        return routing.config(
-                endpoint -> request -> receive(member, endpoint, request.notification()));
+    heal();
+    firing().forEach(this::resolve);
+    drain();
+    invariants.checkDelivered();
+    if (routing.hasDefaultPolicies()
+        && Set.of(Fault.OUTAGE, Fault.LOST_RESPONSE).containsAll(enabled)) {
+      invariants.checkRetries();
     }
+    // Empty disks stand for an expired notification log.
+    cluster.names().forEach(cluster.members::loseDisk);
+    cluster.members.startAll();
+    invariants.clusterFault(now());
+    fire("Group0", "first");
+    cluster.advance(Duration.ofSeconds(6));
+  }
 
-    private SendResult receive(String member, Endpoint endpoint, Notification notification) {
-        Outage outage = outages.get(endpoint);
-        SendResult response =
-                outage != null && now().isBefore(outage.until())
-                        ? outage.response()
-                        : new SendResult.Delivered(Map.of(), "ok");
-        boolean accepted =
-                response instanceof SendResult.Delivered
-                        || (response instanceof SendResult.Retryable later
-                                && later.inDoubt()
-                                && random.nextBoolean());
-        var firing = new LinkedHashSet<Episode>();
-        var resolved = new LinkedHashSet<Episode>();
-        for (Alert alert : notification.alerts()) {
-            (alert.isResolved(notification.now()) ? resolved : firing)
-                    .add(alerts.get(alert.labels()));
-        }
-        var request =
-                new Request(
-                        cluster.receiver.requestStart(),
-                        now(),
-                        member,
-                        endpoint,
-                        notification,
-                        firing,
-                        resolved,
-                        accepted,
-                        response);
-        trace.accept(String.valueOf(request));
-        invariants.check(request);
-        return response;
+  private PipelineConfig config(String member) {
+    return routing.config(endpoint -> request -> receive(member, endpoint, request.notification()));
+  }
+
+  private SendResult receive(String member, Endpoint endpoint, Notification notification) {
+    Outage outage = outages.get(endpoint);
+    SendResult response =
+        outage != null && now().isBefore(outage.until())
+            ? outage.response()
+            : new SendResult.Delivered(Map.of(), "ok");
+    boolean accepted =
+        response instanceof SendResult.Delivered
+            || (response instanceof SendResult.Retryable later
+                && later.inDoubt()
+                && random.nextBoolean());
+    var firing = new LinkedHashSet<Episode>();
+    var resolved = new LinkedHashSet<Episode>();
+    for (Alert alert : notification.alerts()) {
+      (alert.isResolved(notification.now()) ? resolved : firing).add(alerts.get(alert.labels()));
     }
+    var request =
+        new Request(
+            cluster.receiver.requestStart(),
+            now(),
+            member,
+            endpoint,
+            notification,
+            firing,
+            resolved,
+            accepted,
+            response);
+    trace.accept(String.valueOf(request));
+    invariants.check(request);
+    return response;
+  }
 
-    private void inject(Fault fault) {
-        String member = pick(cluster.names());
-        trace.accept(String.valueOf(List.of(now(), fault, member)));
-        switch (fault) {
-            case CRASH ->
-                    (random.nextInt(3) == 0 ? cluster.names() : List.of(member))
-                            .forEach(this::crash);
-            case PARTITION -> {
-                networkFault = true;
-                if (random.nextInt(3) == 0) {
-                    cluster.network.loss(0.15);
-                } else {
-                    cluster.members.isolate(member);
-                }
-            }
-            case PAUSE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::pause);
-            // A member that crashes with a full disk loses state by design.
-            case FULL_DISK -> cluster.members.disk(member).full(!enabled.contains(Fault.CRASH));
-            case OUTAGE ->
-                    outage(
-                            new SendResult.Retryable(
-                                    Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503"));
-            case THROTTLING ->
-                    outage(
-                            new SendResult.Retryable(
-                                    Duration.ofSeconds(8),
-                                    SendResult.FailureReason.RATE_LIMITED,
-                                    "429"));
-            case REJECTION ->
-                    outage(new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "400"));
-            case LOST_RESPONSE ->
-                    outage(
-                            new SendResult.Retryable(
-                                    Duration.ZERO,
-                                    SendResult.FailureReason.SERVER_ERROR,
-                                    "504",
-                                    true));
-            case SILENCE ->
-                    Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
-            case RELOAD -> reload();
-            case SLOW_NETWORK, SLOW_RECEIVER -> {}
-        }
-    }
-
-    private void crash(String member) {
-        trace.accept(String.valueOf(List.of(now(), "killed", member)));
-        cluster.members.crash(member);
-    }
-
-    private void pause(SimMember member) {
-        var span = Duration.ofMillis(random.nextLong(100, 8_000));
-        member.loop().pause(span);
-        roundsFiring.remove(member);
-        invariants.clusterFault(now().plus(span));
-    }
-
-    private void outage(SendResult response) {
-        var outage = new Outage(now().plusSeconds(random.nextInt(1, 45)), response);
-        routing.endpoints().stream()
-                .filter(_ -> random.nextBoolean())
-                .forEach(each -> outages.put(each, outage));
-    }
-
-    private void silence(SimMember member) {
-        Episode alert = pick(List.copyOf(alerts.values()));
-        trace.accept(String.valueOf(List.of(now(), "silenced", alert)));
-        invariants.silenced(alert);
-        member.silence(
-                Matcher.equal("instance", alert.labels().get("instance")),
-                Duration.ofSeconds(random.nextInt(10, 60)),
-                () -> {});
-    }
-
-    /// Members reload one after the other, within a round.
-    private void reload() {
-        routing.edit();
-        trace.accept(String.valueOf(routing));
-        roundsFiring.clear();
-        for (Episode alert : alerts.values()) {
-            if (isFaulty()
-                    || !alert.isOver()
-                    || cluster.live().values().stream().anyMatch(member -> fires(member, alert))) {
-                invariants.rerouted(alert);
-            }
-        }
-        cluster.live()
-                .values()
-                .forEach(member ->
-                        member.loop()
-                                .after(
-                                        Duration.ofMillis(random.nextLong(ROUND.toMillis())),
-                                        member::reload));
-    }
-
-    private void heal() {
-        trace.accept(String.valueOf(List.of(now(), "healed")));
-        networkFault = false;
-        cluster.members.heal();
-        cluster.names().forEach(name -> cluster.members.disk(name).full(false));
-        cluster.members.startAll();
-    }
-
-    private void changeAlerts(int round) {
-        if (random.nextInt(4) == 0 && !firing().isEmpty()) {
-            resolve(pick(firing()));
-        }
+  private void inject(Fault fault) {
+    String member = pick(cluster.names());
+    trace.accept(String.valueOf(List.of(now(), fault, member)));
+    switch (fault) {
+      case CRASH ->
+          (random.nextInt(3) == 0 ? cluster.names() : List.of(member)).forEach(this::crash);
+      case PARTITION -> {
+        networkFault = true;
         if (random.nextInt(3) == 0) {
-            fire("Group" + random.nextInt(RandomRouting.ALERT_NAMES), "i" + round);
+          cluster.network.loss(0.15);
+        } else {
+          cluster.members.isolate(member);
         }
+      }
+      case PAUSE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::pause);
+      // A member that crashes with a full disk loses state by design.
+      case FULL_DISK -> cluster.members.disk(member).full(!enabled.contains(Fault.CRASH));
+      case OUTAGE ->
+          outage(
+              new SendResult.Retryable(
+                  Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "503"));
+      case THROTTLING ->
+          outage(
+              new SendResult.Retryable(
+                  Duration.ofSeconds(8), SendResult.FailureReason.RATE_LIMITED, "429"));
+      case REJECTION ->
+          outage(new SendResult.Refused(SendResult.FailureReason.CLIENT_ERROR, "400"));
+      case LOST_RESPONSE ->
+          outage(
+              new SendResult.Retryable(
+                  Duration.ZERO, SendResult.FailureReason.SERVER_ERROR, "504", true));
+      case SILENCE -> Optional.ofNullable(cluster.live().get(member)).ifPresent(this::silence);
+      case RELOAD -> reload();
+      case SLOW_NETWORK, SLOW_RECEIVER -> {}
     }
+  }
 
-    private void fire(String name, String instance) {
-        Episode alert = cluster.begin(name, instance);
-        alerts.put(alert.labels(), alert);
+  private void crash(String member) {
+    trace.accept(String.valueOf(List.of(now(), "killed", member)));
+    cluster.members.crash(member);
+  }
+
+  private void pause(SimMember member) {
+    var span = Duration.ofMillis(random.nextLong(100, 8_000));
+    member.loop().pause(span);
+    roundsFiring.remove(member);
+    invariants.clusterFault(now().plus(span));
+  }
+
+  private void outage(SendResult response) {
+    var outage = new Outage(now().plusSeconds(random.nextInt(1, 45)), response);
+    routing.endpoints().stream()
+        .filter(_ -> random.nextBoolean())
+        .forEach(each -> outages.put(each, outage));
+  }
+
+  private void silence(SimMember member) {
+    Episode alert = pick(List.copyOf(alerts.values()));
+    trace.accept(String.valueOf(List.of(now(), "silenced", alert)));
+    invariants.silenced(alert);
+    member.silence(
+        Matcher.equal("instance", alert.labels().get("instance")),
+        Duration.ofSeconds(random.nextInt(10, 60)),
+        () -> {});
+  }
+
+  /// Members reload one after the other, within a round.
+  private void reload() {
+    routing.edit();
+    trace.accept(String.valueOf(routing));
+    roundsFiring.clear();
+    for (Episode alert : alerts.values()) {
+      if (isFaulty()
+          || !alert.isOver()
+          || cluster.live().values().stream().anyMatch(member -> fires(member, alert))) {
+        invariants.rerouted(alert);
+      }
     }
+    cluster
+        .live()
+        .values()
+        .forEach(member ->
+            member
+                .loop()
+                .after(Duration.ofMillis(random.nextLong(ROUND.toMillis())), member::reload));
+  }
 
-    private void resolve(Episode alert) {
-        trace.accept(String.valueOf(List.of(now(), "resolved", alert)));
-        cluster.end(alert);
+  private void heal() {
+    trace.accept(String.valueOf(List.of(now(), "healed")));
+    networkFault = false;
+    cluster.members.heal();
+    cluster.names().forEach(name -> cluster.members.disk(name).full(false));
+    cluster.members.startAll();
+  }
+
+  private void changeAlerts(int round) {
+    if (random.nextInt(4) == 0 && !firing().isEmpty()) {
+      resolve(pick(firing()));
     }
-
-    private List<Episode> firing() {
-        return alerts.values().stream().filter(alert -> !alert.isOver()).toList();
+    if (random.nextInt(3) == 0) {
+      fire("Group" + random.nextInt(RandomRouting.ALERT_NAMES), "i" + round);
     }
+  }
 
-    private boolean isFaulty() {
-        return networkFault || cluster.live().size() < cluster.names().size();
+  private void fire(String name, String instance) {
+    Episode alert = cluster.begin(name, instance);
+    alerts.put(alert.labels(), alert);
+  }
+
+  private void resolve(Episode alert) {
+    trace.accept(String.valueOf(List.of(now(), "resolved", alert)));
+    cluster.end(alert);
+  }
+
+  private List<Episode> firing() {
+    return alerts.values().stream().filter(alert -> !alert.isOver()).toList();
+  }
+
+  private boolean isFaulty() {
+    return networkFault || cluster.live().size() < cluster.names().size();
+  }
+
+  private void advance() {
+    if (isFaulty()) {
+      invariants.clusterFault(now().plus(ROUND));
     }
-
-    private void advance() {
-        if (isFaulty()) {
-            invariants.clusterFault(now().plus(ROUND));
+    cluster.advance(ROUND);
+    for (SimMember member : cluster.live().values()) {
+      Map<Episode, Integer> rounds = roundsFiring.computeIfAbsent(member, _ -> new HashMap<>());
+      for (Episode alert : firing()) {
+        if (member.member().isRunning()
+            && fires(member, alert)
+            && rounds.merge(alert, 1, Integer::sum) > DUE_ROUNDS) {
+          invariants.due(alert);
         }
-        cluster.advance(ROUND);
-        for (SimMember member : cluster.live().values()) {
-            Map<Episode, Integer> rounds =
-                    roundsFiring.computeIfAbsent(member, _ -> new HashMap<>());
-            for (Episode alert : firing()) {
-                if (member.member().isRunning()
-                        && fires(member, alert)
-                        && rounds.merge(alert, 1, Integer::sum) > DUE_ROUNDS) {
-                    invariants.due(alert);
-                }
-            }
-        }
+      }
     }
+  }
 
-    private boolean fires(SimMember member, Episode alert) {
-        return member.pipeline()
-                .views()
-                .alert(alert.labels().fingerprint())
-                .filter(view -> !view.alert().isResolved(now()))
-                .isPresent();
-    }
+  private boolean fires(SimMember member, Episode alert) {
+    return member
+        .pipeline()
+        .views()
+        .alert(alert.labels().fingerprint())
+        .filter(view -> !view.alert().isResolved(now()))
+        .isPresent();
+  }
 
-    /// Runs until all groups and outboxes are empty. Dead letters are retried, as an operator
-    /// would. A permit that is never returned blocks a queue here.
-    private void drain() {
-        int quiet = 0;
-        for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < QUIET_ROUNDS; round++) {
-            if (round % QUIET_ROUNDS == QUIET_ROUNDS - 1) {
-                // Prometheus also resends resolved alerts.
-                alerts.values().stream()
-                        .filter(alert ->
-                                cluster.live().values().stream()
-                                        .anyMatch(member -> fires(member, alert)))
-                        .forEach(cluster::post);
-                Outbox outbox =
-                        pick(List.copyOf(cluster.live().values()))
-                                .pipeline()
-                                .notifications()
-                                .outboxEntries();
-                outbox.open().stream()
-                        .filter(entry -> entry.outboxEntry().state() == OutboxEntry.State.DEAD)
-                        .forEach(entry -> outbox.retry(entry.key()));
-            }
-            int before = invariants.requests();
-            advance();
-            quiet =
-                    before == invariants.requests()
-                                    && cluster.live().values().stream()
-                                            .allMatch(DeliveryScenario::isIdle)
-                            ? quiet + 1
-                            : 0;
-        }
-        if (quiet < QUIET_ROUNDS) {
-            invariants.violated(Invariant.PERMITS_RETURNED, "the outbox did not drain");
-        }
+  /// Runs until all groups and outboxes are empty. Dead letters are retried, as an operator would.
+  /// A permit that is never returned blocks a queue here.
+  private void drain() {
+    int quiet = 0;
+    for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < QUIET_ROUNDS; round++) {
+      if (round % QUIET_ROUNDS == QUIET_ROUNDS - 1) {
+        // Prometheus also resends resolved alerts.
+        alerts.values().stream()
+            .filter(
+                alert -> cluster.live().values().stream().anyMatch(member -> fires(member, alert)))
+            .forEach(cluster::post);
+        Outbox outbox =
+            pick(List.copyOf(cluster.live().values())).pipeline().notifications().outboxEntries();
+        outbox.open().stream()
+            .filter(entry -> entry.outboxEntry().state() == OutboxEntry.State.DEAD)
+            .forEach(entry -> outbox.retry(entry.key()));
+      }
+      int before = invariants.requests();
+      advance();
+      quiet =
+          before == invariants.requests()
+                  && cluster.live().values().stream().allMatch(DeliveryScenario::isIdle)
+              ? quiet + 1
+              : 0;
     }
+    if (quiet < QUIET_ROUNDS) {
+      invariants.violated(Invariant.PERMITS_RETURNED, "the outbox did not drain");
+    }
+  }
 
-    private static boolean isIdle(SimMember member) {
-        return member.member().isRunning()
-                && member.pipeline().notifications().outboxEntries().open().isEmpty()
-                && member.pipeline().views().groups(_ -> true).isEmpty();
-    }
+  private static boolean isIdle(SimMember member) {
+    return member.member().isRunning()
+        && member.pipeline().notifications().outboxEntries().open().isEmpty()
+        && member.pipeline().views().groups(_ -> true).isEmpty();
+  }
 
-    private Instant now() {
-        return cluster.time.now();
-    }
+  private Instant now() {
+    return cluster.time.now();
+  }
 
-    private <T> T pick(List<T> values) {
-        return values.get(random.nextInt(values.size()));
-    }
+  private <T> T pick(List<T> values) {
+    return values.get(random.nextInt(values.size()));
+  }
 }

@@ -1,7 +1,9 @@
 package tocsin.simulation;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
 import tocsin.mesh.LogStores;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshTiming;
@@ -9,72 +11,61 @@ import tocsin.replica.ReplicatedMap;
 import tocsin.testkit.SimLoop;
 import tocsin.testkit.Skewed;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.SplittableRandom;
-
 /// A process with only the mesh and one map, from its start to its crash.
 final class MeshMember {
-    private final String name;
-    private final Skewed loop;
-    private final Mesh mesh;
-    private final ReplicatedMap<String, Register.Value> map;
-    private final SimNetwork network;
-    private final SimDisk disk;
+  private final String name;
+  private final Skewed loop;
+  private final Mesh mesh;
+  private final ReplicatedMap<String, Register.Value> map;
+  private final SimNetwork network;
+  private final SimDisk disk;
 
-    MeshMember(String name, SimLoop time, SimNetwork network, SimDisk disk, Duration skew) {
-        this.name = name;
-        this.network = network;
-        this.disk = disk;
-        this.loop = new Skewed(time, skew);
-        this.mesh =
-                new Mesh(
-                        network.plug(name, loop),
-                        disk,
-                        MeshTiming.defaults(),
-                        new PrometheusRegistry());
-        this.map = mesh.open(new Register(), loop);
-    }
+  MeshMember(String name, SimLoop time, SimNetwork network, SimDisk disk, Duration skew) {
+    this.name = name;
+    this.network = network;
+    this.disk = disk;
+    this.loop = new Skewed(time, skew);
+    this.mesh =
+        new Mesh(network.plug(name, loop), disk, MeshTiming.defaults(), new PrometheusRegistry());
+    this.map = mesh.open(new Register(), loop);
+  }
 
-    /// Recovers a map from these logs, and returns its size.
-    static int over(LogStores logs, SimLoop loop) {
-        var network = new SimNetwork(loop, new SplittableRandom(1));
-        var mesh =
-                new Mesh(
-                        network.plug("alone", loop),
-                        logs,
-                        MeshTiming.defaults(),
-                        new PrometheusRegistry());
-        return mesh.open(new Register(), loop).size();
-    }
+  /// Recovers a map from these logs, and returns its size.
+  static int over(LogStores logs, SimLoop loop) {
+    var network = new SimNetwork(loop, new SplittableRandom(1));
+    var mesh =
+        new Mesh(
+            network.plug("alone", loop), logs, MeshTiming.defaults(), new PrometheusRegistry());
+    return mesh.open(new Register(), loop).size();
+  }
 
-    String name() {
-        return name;
-    }
+  String name() {
+    return name;
+  }
 
-    ReplicatedMap<String, Register.Value> map() {
-        return map;
-    }
+  ReplicatedMap<String, Register.Value> map() {
+    return map;
+  }
 
-    List<String> content() {
-        return mesh.content("registers");
-    }
+  List<String> content() {
+    return mesh.content("registers");
+  }
 
-    String digest() {
-        return mesh.digest("registers");
-    }
+  String digest() {
+    return mesh.digest("registers");
+  }
 
-    void skew(Duration by) {
-        loop.skew(by);
-    }
+  void skew(Duration by) {
+    loop.skew(by);
+  }
 
-    void pause(Duration span) {
-        loop.pause(span);
-    }
+  void pause(Duration span) {
+    loop.pause(span);
+  }
 
-    void crash() {
-        loop.die();
-        disk.crash();
-        network.unplug(name);
-    }
+  void crash() {
+    loop.die();
+    disk.crash();
+    network.unplug(name);
+  }
 }

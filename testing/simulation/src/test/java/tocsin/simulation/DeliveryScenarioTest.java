@@ -2,43 +2,38 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import java.util.stream.LongStream;
-
 /// `-Dtocsin.delivery.seeds=N` runs more seeds.
 @Tag("long")
 final class DeliveryScenarioTest {
-    private static final long SEEDS = Long.getLong("tocsin.delivery.seeds", 20);
+  private static final long SEEDS = Long.getLong("tocsin.delivery.seeds", 20);
 
-    @Test
-    void theInvariantsHoldForRandomRoutesPoliciesAndFaults() {
-        var verdicts =
-                LongStream.range(0, SEEDS)
-                        .mapToObj(seed -> DeliveryScenario.run(seed, _ -> {}))
-                        .toList();
-        assertThat(verdicts.stream().filter(verdict -> !verdict.violations().isEmpty())).isEmpty();
-        assertThat(verdicts.stream().mapToLong(DeliveryScenario.Verdict::requests).sum())
-                .isGreaterThan(10 * SEEDS);
-    }
+  @Test
+  void theInvariantsHoldForRandomRoutesPoliciesAndFaults() {
+    var verdicts =
+        LongStream.range(0, SEEDS).mapToObj(seed -> DeliveryScenario.run(seed, _ -> {})).toList();
+    assertThat(verdicts.stream().filter(verdict -> !verdict.violations().isEmpty())).isEmpty();
+    assertThat(verdicts.stream().mapToLong(DeliveryScenario.Verdict::requests).sum())
+        .isGreaterThan(10 * SEEDS);
+  }
 
-    @ParameterizedTest
-    @ValueSource(longs = {633, 802, 3260, 3406, 3669, 4974, 6628})
-    void seedsThatFoundFaultsPass(long seed) {
-        assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
-    }
+  @ParameterizedTest
+  @ValueSource(longs = {633, 802, 3260, 3406, 3669, 4974, 6628})
+  void seedsThatFoundFaultsPass(long seed) {
+    assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
+  }
 
-    @Test
-    @Tag("soak")
-    void aFreshSeedPasses() {
-        long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
-        var trace = new StringBuilder();
-        var verdict = DeliveryScenario.run(seed, line -> trace.append('\n').append(line));
-        assertThat(verdict.violations())
-                .as("replay with -Dtocsin.seed=%d%s", seed, trace)
-                .isEmpty();
-    }
+  @Test
+  @Tag("soak")
+  void aFreshSeedPasses() {
+    long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
+    var trace = new StringBuilder();
+    var verdict = DeliveryScenario.run(seed, line -> trace.append('\n').append(line));
+    assertThat(verdict.violations()).as("replay with -Dtocsin.seed=%d%s", seed, trace).isEmpty();
+  }
 }

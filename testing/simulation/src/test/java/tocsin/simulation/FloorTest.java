@@ -2,68 +2,66 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-
 import tocsin.simulation.MemberScenario.Faults;
-
-import java.util.ArrayList;
 
 /// Holds and rewinds must never page worse than their absence.
 final class FloorTest {
-    @ParameterizedTest
-    @EnumSource(names = {"CRASHES_AND_LAG", "PARTITION"})
-    @Tag("long")
-    void everyPageOfAPlainMemberIsSentInTime(Faults faults) {
-        Floor floor = Floor.of(Floor.MODES.indexOf(faults));
+  @ParameterizedTest
+  @EnumSource(names = {"CRASHES_AND_LAG", "PARTITION"})
+  @Tag("long")
+  void everyPageOfAPlainMemberIsSentInTime(Faults faults) {
+    Floor floor = Floor.of(Floor.MODES.indexOf(faults));
 
-        assertThat(floor.breaches()).as(floor.verdict().trace()).isEmpty();
-        assertThat(floor.plain().notified()).isNotEmpty();
-        if (faults == Faults.CRASHES_AND_LAG) {
-            assertThat(Floor.breaches(floor.plain(), floor.verdict().pages()))
-                    .as("the reverse, which shows that the comparison can fail")
-                    .isNotEmpty();
-        }
+    assertThat(floor.breaches()).as(floor.verdict().trace()).isEmpty();
+    assertThat(floor.plain().notified()).isNotEmpty();
+    if (faults == Faults.CRASHES_AND_LAG) {
+      assertThat(Floor.breaches(floor.plain(), floor.verdict().pages()))
+          .as("the reverse, which shows that the comparison can fail")
+          .isNotEmpty();
+    }
+  }
+
+  /// After a partition, a plain member starts a `for` timer two evaluations too early. The real
+  /// page comes on time, one settle time of 45 s after the incident's start.
+  @Test
+  @Tag("soak")
+  void aPrematurePageOfPlainMembersCanCountAsABreach() {
+    Floor floor = Floor.of(109_000_007);
+
+    assertThat(floor.verdict().violations()).isEmpty();
+    assertThat(floor.breaches())
+        .singleElement()
+        .asString()
+        .containsPattern("start=.*00:10:39.568Z.* at fast: .*00:11:24.* of .*00:10:54");
+  }
+
+  /// A run without a fault must pass, and every run must keep the floor. Of all runs, one in a
+  /// hundred may have another violation.
+  @Test
+  @Tag("soak")
+  void aSweepMeetsTheRuleForStopping() {
+    long first = Long.getLong("tocsin.seed", 0);
+    long runs = Long.getLong("tocsin.member.seeds", 100);
+    var mustBeFixed = new ArrayList<String>();
+    var others = new ArrayList<String>();
+    for (long seed = first; seed < first + runs; seed++) {
+      Floor floor = Floor.of(seed);
+      String line = "seed %d %s %s".formatted(seed, Floor.faultsOf(seed), floor.summary());
+      System.out.println(line);
+      boolean failed = !floor.verdict().violations().isEmpty();
+      if (!floor.breaches().isEmpty() || (failed && Floor.faultsOf(seed).isFaultless())) {
+        mustBeFixed.add(line);
+      } else if (failed) {
+        others.add(line);
+      }
     }
 
-    /// After a partition, a plain member starts a `for` timer two evaluations too early. The real
-    /// page comes on time, one settle time of 45 s after the incident's start.
-    @Test
-    @Tag("soak")
-    void aPrematurePageOfPlainMembersCanCountAsABreach() {
-        Floor floor = Floor.of(109_000_007);
-
-        assertThat(floor.verdict().violations()).isEmpty();
-        assertThat(floor.breaches())
-                .singleElement()
-                .asString()
-                .containsPattern("start=.*00:10:39.568Z.* at fast: .*00:11:24.* of .*00:10:54");
-    }
-
-    /// A run without a fault must pass, and every run must keep the floor. Of all runs, one in a
-    /// hundred may have another violation.
-    @Test
-    @Tag("soak")
-    void aSweepMeetsTheRuleForStopping() {
-        long first = Long.getLong("tocsin.seed", 0);
-        long runs = Long.getLong("tocsin.member.seeds", 100);
-        var mustBeFixed = new ArrayList<String>();
-        var others = new ArrayList<String>();
-        for (long seed = first; seed < first + runs; seed++) {
-            Floor floor = Floor.of(seed);
-            String line = "seed %d %s %s".formatted(seed, Floor.faultsOf(seed), floor.summary());
-            System.out.println(line);
-            boolean failed = !floor.verdict().violations().isEmpty();
-            if (!floor.breaches().isEmpty() || (failed && Floor.faultsOf(seed).isFaultless())) {
-                mustBeFixed.add(line);
-            } else if (failed) {
-                others.add(line);
-            }
-        }
-
-        assertThat(mustBeFixed).isEmpty();
-        assertThat(others).hasSizeLessThanOrEqualTo((int) (runs / 100));
-    }
+    assertThat(mustBeFixed).isEmpty();
+    assertThat(others).hasSizeLessThanOrEqualTo((int) (runs / 100));
+  }
 }

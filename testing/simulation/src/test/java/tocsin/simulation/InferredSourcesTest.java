@@ -1,278 +1,261 @@
 package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static tocsin.simulation.ProblemSite.ROUTES;
 import static tocsin.simulation.ProblemSite.rule;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
-import tocsin.labels.Labels;
-import tocsin.promql.value.StaleMarker;
 
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import tocsin.labels.Labels;
+import tocsin.promql.value.StaleMarker;
 
 /// What people hear of servers that only their labels tell apart, with no setting.
 @Tag("long")
 final class InferredSourcesTest {
-    private static final String SILENT = "TocsinSourceSilent";
-    private static final String MERGED = "TocsinSourcesMerged";
-    private static final String RULES =
-            """
-            groups:
-            - name: site
-              rules:
-              - {alert: Watchdog, expr: vector(1)}
-              - {alert: DiskFull, expr: 'full > 0', for: 3m, labels: {severity: critical}}
-            """;
+  private static final String SILENT = "TocsinSourceSilent";
+  private static final String MERGED = "TocsinSourcesMerged";
+  private static final String RULES =
+      """
+      groups:
+      - name: site
+        rules:
+        - {alert: Watchdog, expr: vector(1)}
+        - {alert: DiskFull, expr: 'full > 0', for: 3m, labels: {severity: critical}}
+      """;
 
-    private ProblemSite site;
+  private ProblemSite site;
 
-    @AfterEach
-    void stop() {
-        site.close();
+  @AfterEach
+  void stop() {
+    site.close();
+  }
+
+  /// Each site has a full disk.
+  private void start(int members, String routes, String rules, String... sites) {
+    site = new ProblemSite(members, routes, "{}", rules);
+    for (String name : sites) {
+      scrape(name);
     }
+    site.pass(7);
+  }
 
-    /// Each site has a full disk.
-    private void start(int members, String routes, String rules, String... sites) {
-        site = new ProblemSite(members, routes, "{}", rules);
-        for (String name : sites) {
-            scrape(name);
-        }
-        site.pass(7);
+  private void scrape(String name) {
+    site.scrape(name, "up");
+    site.scrape(name, "full");
+  }
+
+  private void relabel(String from, UnaryOperator<Labels> change) {
+    for (Labels series : List.copyOf(site.series.keySet())) {
+      if (series.get("cluster").equals(from)) {
+        site.series.put(change.apply(series), site.series.remove(series));
+      }
     }
+  }
 
-    private void scrape(String name) {
-        site.scrape(name, "up");
-        site.scrape(name, "full");
+  private List<String> resolvedDisks() {
+    return site.accepted.stream()
+        .flatMap(sent -> sent.alerts().stream().filter(alert -> alert.isResolved(sent.now())))
+        .filter(alert -> alert.name().equals("DiskFull"))
+        .map(alert -> alert.labels().get("instance"))
+        .distinct()
+        .toList();
+  }
+
+  private boolean pingsSwitch() {
+    int before = site.accepted.size();
+    site.pass(3);
+    return site.accepted.stream().skip(before).anyMatch(sent -> sent.receiver().equals("switch"));
+  }
+
+  @Test
+  void oneDeadServerOfTwoIsAWarningAndItsAlertsStayOpenUntilItIsBack() {
+    start(3, ROUTES, RULES, "eu", "us");
+    site.stopScraping("eu");
+    assertThat(site.pass(20)).containsExactly("chat +" + SILENT);
+    assertThat(site.delivered.get(SILENT).labels().get("cluster")).isEqualTo("eu");
+    site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
+    assertThat(site.pass(25)).isEmpty();
+    assertThat(pingsSwitch()).isTrue();
+    assertThat(resolvedDisks()).isEmpty();
+
+    scrape("eu");
+    site.series
+        .keySet()
+        .removeIf(
+            each -> each.get("__name__").equals("full") && each.get("instance").equals("eu2"));
+    assertThat(site.pass(15)).containsExactly("chat -" + SILENT);
+    assertThat(resolvedDisks()).containsExactly("eu2");
+  }
+
+  @Test
+  void theAlertsOfADeadServerOutlastTheirStateAndARestartUntilItIsRetired() {
+    start(1, ROUTES, RULES, "eu", "us");
+    site.stopScraping("eu");
+    assertThat(site.pass(7 * 60)).containsOnly("chat +" + SILENT);
+    site.downtime(1);
+    site.pass(20);
+    assertThat(resolvedDisks()).isEmpty();
+
+    site.retire(SILENT);
+    assertThat(site.pass(10)).containsExactly("chat -" + SILENT);
+    assertThat(resolvedDisks()).containsExactlyInAnyOrder("eu1", "eu2");
+  }
+
+  @Test
+  void aServerIsReadThroughAnExporterThatReplacesItsLabel() {
+    site = new ProblemSite(1, ROUTES, "{}", RULES);
+    site.scrape("eu", "up");
+    site.series.put(
+        Labels.of("__name__", "full", "cluster", "search", "job", "node", "instance", "eu1"), 1.0);
+    site.pass(7);
+    site.series.clear();
+    assertThat(site.pass(12)).containsExactly("pager +" + SILENT);
+    assertThat(pingsSwitch()).isFalse();
+    assertThat(resolvedDisks()).isEmpty();
+  }
+
+  @Test
+  void theLastServerPagesAndEndsTheWatchdogAlthoughATrialGoesOn() {
+    start(1, ROUTES, RULES, "eu", "us");
+    site.stopScraping("eu");
+    site.stopScraping("us");
+    assertThat(site.pass(12)).containsExactly("pager +" + SILENT, "pager +" + SILENT);
+    assertThat(pingsSwitch()).isFalse();
+    site.scrape("trial", "up");
+    site.pass(3);
+    assertThat(pingsSwitch()).isFalse();
+    scrape("us");
+    site.pass(3);
+    assertThat(pingsSwitch()).isTrue();
+    assertThat(resolvedDisks()).isEmpty();
+  }
+
+  @Test
+  void underPerSourceAWatchdogInAnotherFileGoesOn() {
+    start(1, ROUTES, RULES);
+    site.reload(
+        ROUTES,
+        "evaluation: {per_source: [{file: other.yml, labels: [cluster], expect: [{cluster:"
+            + " eu}]}]}",
+        RULES);
+    assertThat(site.pass(10)).containsExactly("pager +" + SILENT);
+    assertThat(pingsSwitch()).isTrue();
+  }
+
+  @Test
+  void alertsResolveIfTheAlarmIsOff() {
+    start(1, ROUTES, RULES, "eu");
+    site.reload(ROUTES, "problems: {disable: [TocsinSourceSilent]}", RULES);
+    site.stopScraping("eu");
+    assertThat(site.pass(20)).isEmpty();
+    assertThat(resolvedDisks()).containsExactlyInAnyOrder("eu1", "eu2");
+  }
+
+  @Test
+  void newLabelsAndRemovedTargetsAreNoDeath() {
+    start(1, ROUTES, RULES, "eu", "us", "ap");
+    relabel("eu", series -> series.with("cluster", "europe"));
+    site.series.replaceAll(
+        (labels, value) -> labels.get("cluster").equals("ap") ? StaleMarker.VALUE : value);
+    site.pass(1);
+    site.stopScraping("ap");
+    assertThat(site.pass(20)).isEmpty();
+    for (String name : List.of("europe", "us")) {
+      relabel(name, series -> series.with("prometheus", "main"));
     }
+    assertThat(site.pass(20)).isEmpty();
+    site.downtime(1);
+    assertThat(site.pass(10)).isEmpty();
+    assertThat(pingsSwitch()).isTrue();
+  }
 
-    private void relabel(String from, UnaryOperator<Labels> change) {
-        for (Labels series : List.copyOf(site.series.keySet())) {
-            if (series.get("cluster").equals(from)) {
-                site.series.put(change.apply(series), site.series.remove(series));
-            }
-        }
-    }
+  @Test
+  void aServerWithEquallyNamedTargetsHidesNoDeath() {
+    start(1, ROUTES, RULES, "eu");
+    relabel("eu", series -> series.with("cluster", "us"));
+    scrape("eu");
+    site.pass(5);
+    site.stopScraping("eu");
+    assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
+  }
 
-    private List<String> resolvedDisks() {
-        return site.accepted.stream()
-                .flatMap(sent ->
-                        sent.alerts().stream().filter(alert -> alert.isResolved(sent.now())))
-                .filter(alert -> alert.name().equals("DiskFull"))
-                .map(alert -> alert.labels().get("instance"))
-                .distinct()
-                .toList();
-    }
+  @Test
+  void anAlarmGoesOnWhenOtherLabelsTellSourcesApart() {
+    start(1, ROUTES, RULES, "eu", "us");
+    site.stopScraping("eu");
+    assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
+    site.series.put(Labels.of("__name__", "up", "job", "stray", "instance", "a"), 1.0);
+    assertThat(site.pass(20)).isEmpty();
+    assertThat(resolvedDisks()).isEmpty();
+  }
 
-    private boolean pingsSwitch() {
-        int before = site.accepted.size();
-        site.pass(3);
-        return site.accepted.stream()
-                .skip(before)
-                .anyMatch(sent -> sent.receiver().equals("switch"));
-    }
+  @Test
+  void aWarningThatNobodyGetsDoesNotReplaceTheAlarmAboutAWatchdog() {
+    String onlyCritical =
+        ROUTES.replace("    - {matchers: [severity=warning], receiver: chat}\n", "");
+    start(1, onlyCritical, rule("DiskFull", "full > 0"), "eu", "us");
+    site.posted.add(Labels.of("alertname", "Watchdog", "cluster", "eu"));
+    site.pass(4);
+    site.posted.clear();
+    site.stopScraping("eu");
+    assertThat(site.pass(15)).containsExactly("pager +TocsinWatchdogExpired");
+  }
 
-    @Test
-    void oneDeadServerOfTwoIsAWarningAndItsAlertsStayOpenUntilItIsBack() {
-        start(3, ROUTES, RULES, "eu", "us");
-        site.stopScraping("eu");
-        assertThat(site.pass(20)).containsExactly("chat +" + SILENT);
-        assertThat(site.delivered.get(SILENT).labels().get("cluster")).isEqualTo("eu");
-        site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
-        assertThat(site.pass(25)).isEmpty();
-        assertThat(pingsSwitch()).isTrue();
-        assertThat(resolvedDisks()).isEmpty();
+  @Test
+  void rulesThatMergeServersAreReportedUntilTheirFileHasAnEntry() {
+    String rules =
+        """
+        groups:
+        - name: site
+          rules:
+          - {alert: Sum, expr: 'sum(up) < 0'}
+          - {alert: Join, expr: 'full < on (instance) up'}
+          - {alert: Absent, expr: 'absent(up)'}
+          - {alert: Plain, expr: 'full < up'}
+          - {alert: Kept, expr: 'sum by (cluster) (full) < sum without (job, instance) (up)'}
+          - {alert: Pinned, expr: 'sum(up{cluster="eu"}) < 0 or absent(up{cluster="eu"})'}
+          - {alert: Unsent, expr: 'sum(other) < 0'}
+        """;
+    start(1, ROUTES, rules, "eu");
+    assertThat(site.pass(25)).isEmpty();
+    scrape("us");
+    assertThat(site.pass(25)).containsExactly("chat +" + MERGED);
+    assertThat(site.delivered.get(MERGED).annotations().get("summary"))
+        .contains("differ in cluster", "3 in ", "rules.yml (Absent, Join, Sum)");
+    site.reload(ROUTES, "evaluation: {per_source: [{file: rules.yml, labels: []}]}", rules);
+    assertThat(site.pass(10)).containsExactly("chat -" + MERGED);
+    site.stopScraping("us");
+    assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
+  }
 
-        scrape("eu");
-        site.series
-                .keySet()
-                .removeIf(each ->
-                        each.get("__name__").equals("full") && each.get("instance").equals("eu2"));
-        assertThat(site.pass(15)).containsExactly("chat -" + SILENT);
-        assertThat(resolvedDisks()).containsExactly("eu2");
-    }
-
-    @Test
-    void theAlertsOfADeadServerOutlastTheirStateAndARestartUntilItIsRetired() {
-        start(1, ROUTES, RULES, "eu", "us");
-        site.stopScraping("eu");
-        assertThat(site.pass(7 * 60)).containsOnly("chat +" + SILENT);
-        site.downtime(1);
-        site.pass(20);
-        assertThat(resolvedDisks()).isEmpty();
-
-        site.retire(SILENT);
-        assertThat(site.pass(10)).containsExactly("chat -" + SILENT);
-        assertThat(resolvedDisks()).containsExactlyInAnyOrder("eu1", "eu2");
-    }
-
-    @Test
-    void aServerIsReadThroughAnExporterThatReplacesItsLabel() {
-        site = new ProblemSite(1, ROUTES, "{}", RULES);
-        site.scrape("eu", "up");
-        site.series.put(
-                Labels.of(
-                        "__name__", "full", "cluster", "search", "job", "node", "instance", "eu1"),
-                1.0);
-        site.pass(7);
-        site.series.clear();
-        assertThat(site.pass(12)).containsExactly("pager +" + SILENT);
-        assertThat(pingsSwitch()).isFalse();
-        assertThat(resolvedDisks()).isEmpty();
-    }
-
-    @Test
-    void theLastServerPagesAndEndsTheWatchdogAlthoughATrialGoesOn() {
-        start(1, ROUTES, RULES, "eu", "us");
-        site.stopScraping("eu");
-        site.stopScraping("us");
-        assertThat(site.pass(12)).containsExactly("pager +" + SILENT, "pager +" + SILENT);
-        assertThat(pingsSwitch()).isFalse();
-        site.scrape("trial", "up");
-        site.pass(3);
-        assertThat(pingsSwitch()).isFalse();
-        scrape("us");
-        site.pass(3);
-        assertThat(pingsSwitch()).isTrue();
-        assertThat(resolvedDisks()).isEmpty();
-    }
-
-    @Test
-    void underPerSourceAWatchdogInAnotherFileGoesOn() {
-        start(1, ROUTES, RULES);
-        site.reload(
-                ROUTES,
-                "evaluation: {per_source: [{file: other.yml, labels: [cluster], expect: [{cluster:"
-                        + " eu}]}]}",
-                RULES);
-        assertThat(site.pass(10)).containsExactly("pager +" + SILENT);
-        assertThat(pingsSwitch()).isTrue();
-    }
-
-    @Test
-    void alertsResolveIfTheAlarmIsOff() {
-        start(1, ROUTES, RULES, "eu");
-        site.reload(ROUTES, "problems: {disable: [TocsinSourceSilent]}", RULES);
-        site.stopScraping("eu");
-        assertThat(site.pass(20)).isEmpty();
-        assertThat(resolvedDisks()).containsExactlyInAnyOrder("eu1", "eu2");
-    }
-
-    @Test
-    void newLabelsAndRemovedTargetsAreNoDeath() {
-        start(1, ROUTES, RULES, "eu", "us", "ap");
-        relabel("eu", series -> series.with("cluster", "europe"));
-        site.series.replaceAll(
-                (labels, value) -> labels.get("cluster").equals("ap") ? StaleMarker.VALUE : value);
-        site.pass(1);
-        site.stopScraping("ap");
-        assertThat(site.pass(20)).isEmpty();
-        for (String name : List.of("europe", "us")) {
-            relabel(name, series -> series.with("prometheus", "main"));
-        }
-        assertThat(site.pass(20)).isEmpty();
-        site.downtime(1);
-        assertThat(site.pass(10)).isEmpty();
-        assertThat(pingsSwitch()).isTrue();
-    }
-
-    @Test
-    void aServerWithEquallyNamedTargetsHidesNoDeath() {
-        start(1, ROUTES, RULES, "eu");
-        relabel("eu", series -> series.with("cluster", "us"));
-        scrape("eu");
-        site.pass(5);
-        site.stopScraping("eu");
-        assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
-    }
-
-    @Test
-    void anAlarmGoesOnWhenOtherLabelsTellSourcesApart() {
-        start(1, ROUTES, RULES, "eu", "us");
-        site.stopScraping("eu");
-        assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
-        site.series.put(Labels.of("__name__", "up", "job", "stray", "instance", "a"), 1.0);
-        assertThat(site.pass(20)).isEmpty();
-        assertThat(resolvedDisks()).isEmpty();
-    }
-
-    @Test
-    void aWarningThatNobodyGetsDoesNotReplaceTheAlarmAboutAWatchdog() {
-        String onlyCritical =
-                ROUTES.replace("    - {matchers: [severity=warning], receiver: chat}\n", "");
-        start(1, onlyCritical, rule("DiskFull", "full > 0"), "eu", "us");
-        site.posted.add(Labels.of("alertname", "Watchdog", "cluster", "eu"));
-        site.pass(4);
-        site.posted.clear();
-        site.stopScraping("eu");
-        assertThat(site.pass(15)).containsExactly("pager +TocsinWatchdogExpired");
-    }
-
-    @Test
-    void rulesThatMergeServersAreReportedUntilTheirFileHasAnEntry() {
-        String rules =
-                """
-                groups:
-                - name: site
-                  rules:
-                  - {alert: Sum, expr: 'sum(up) < 0'}
-                  - {alert: Join, expr: 'full < on (instance) up'}
-                  - {alert: Absent, expr: 'absent(up)'}
-                  - {alert: Plain, expr: 'full < up'}
-                  - {alert: Kept, expr: 'sum by (cluster) (full) < sum without (job, instance) (up)'}
-                  - {alert: Pinned, expr: 'sum(up{cluster="eu"}) < 0 or absent(up{cluster="eu"})'}
-                  - {alert: Unsent, expr: 'sum(other) < 0'}
-                """;
-        start(1, ROUTES, rules, "eu");
-        assertThat(site.pass(25)).isEmpty();
-        scrape("us");
-        assertThat(site.pass(25)).containsExactly("chat +" + MERGED);
-        assertThat(site.delivered.get(MERGED).annotations().get("summary"))
-                .contains("differ in cluster", "3 in ", "rules.yml (Absent, Join, Sum)");
-        site.reload(ROUTES, "evaluation: {per_source: [{file: rules.yml, labels: []}]}", rules);
-        assertThat(site.pass(10)).containsExactly("chat -" + MERGED);
-        site.stopScraping("us");
-        assertThat(site.pass(5)).containsExactly("chat +" + SILENT);
-    }
-
-    @Test
-    void aJoinIsReportedOnceItsLabelIsNoLongerConstant() {
-        String rules =
-                """
-                groups:
-                - name: site
-                  rules:
-                  - {alert: Share, expr: 'full / ignoring (instance) group_left sum by (job, cluster) (full) > 1'}
-                  - {alert: Plain, expr: 'full < up'}
-                  - {alert: ByJob, expr: 'full / on (job) group_left sum by (job) (full) > 1'}
-                """;
-        start(1, ROUTES, rules, "eu");
-        relabel("eu", series -> series.with("region", "west"));
-        assertThat(site.pass(25)).isEmpty();
-        site.series.put(
-                Labels.of(
-                        "__name__",
-                        "up",
-                        "cluster",
-                        "eu",
-                        "region",
-                        "east",
-                        "job",
-                        "db",
-                        "instance",
-                        "a"),
-                1.0);
-        assertThat(site.pass(25)).containsExactly("chat +" + MERGED);
-        assertThat(site.delivered.get(MERGED).annotations().get("summary"))
-                .contains("the same region", "(Share)");
-        site.downtime(0);
-        assertThat(site.pass(25)).isEmpty();
-        site.series.keySet().removeIf(series -> series.get("job").equals("db"));
-        assertThat(site.pass(20)).containsExactly("chat -" + MERGED);
-    }
+  @Test
+  void aJoinIsReportedOnceItsLabelIsNoLongerConstant() {
+    String rules =
+        """
+        groups:
+        - name: site
+          rules:
+          - {alert: Share, expr: 'full / ignoring (instance) group_left sum by (job, cluster) (full) > 1'}
+          - {alert: Plain, expr: 'full < up'}
+          - {alert: ByJob, expr: 'full / on (job) group_left sum by (job) (full) > 1'}
+        """;
+    start(1, ROUTES, rules, "eu");
+    relabel("eu", series -> series.with("region", "west"));
+    assertThat(site.pass(25)).isEmpty();
+    site.series.put(
+        Labels.of(
+            "__name__", "up", "cluster", "eu", "region", "east", "job", "db", "instance", "a"),
+        1.0);
+    assertThat(site.pass(25)).containsExactly("chat +" + MERGED);
+    assertThat(site.delivered.get(MERGED).annotations().get("summary"))
+        .contains("the same region", "(Share)");
+    site.downtime(0);
+    assertThat(site.pass(25)).isEmpty();
+    site.series.keySet().removeIf(series -> series.get("job").equals("db"));
+    assertThat(site.pass(20)).containsExactly("chat -" + MERGED);
+  }
 }

@@ -2,18 +2,6 @@ package tocsin.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import tocsin.alert.Alert;
-import tocsin.labels.Labels;
-import tocsin.promql.value.StaleMarker;
-import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.SeriesProto;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,240 +12,243 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.promql.value.StaleMarker;
+import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.codec.SeriesProto;
 
 /// Three members without settings get a server's samples by remote write. Whatever happens to its
 /// labels, no alert is resolved or repeated, no timer restarts, and no series counts twice.
 @Tag("long")
 final class OneSourceTest {
-    private static final String ROUTES =
-            """
-            route: {receiver: pager, group_by: ['...'], group_wait: 5s, group_interval: 10s}
-            receivers: [{name: pager, webhook_configs: [{url: 'http://pager.invalid'}]}]
-            """;
-    private static final String RULES =
-            """
-            groups:
-            - name: shop
-              interval: 15s
-              rules:
-              - {record: 'job:queue:sum', expr: 'sum by (job) (queue{job="web"})'}
-              - {record: 'instance:queue:twice', expr: 'queue{job="web"} * 2'}
-              - {alert: Sum, expr: 'sum by (job) (queue{job="web"}) > 0', for: 1m}
-              - {alert: Chain, expr: 'job:queue:sum > 0', for: 1m}
-              - {alert: Target, expr: 'queue{instance="web-1"} > 0', for: 1m}
-              - {alert: Absent, expr: absent(other), for: 1m}
-              - {alert: Slow, expr: 'sum(queue) > 0', for: 20m}
-              - {alert: Twice, expr: 'count(queue{job="web"}) > 2 or count(job:queue:sum) > 1', for: 30s}
-            """;
-    private static final Labels EU = Labels.of("cluster", "eu");
-    private static final Duration SCRAPE = Duration.ofSeconds(15);
+  private static final String ROUTES =
+      """
+      route: {receiver: pager, group_by: ['...'], group_wait: 5s, group_interval: 10s}
+      receivers: [{name: pager, webhook_configs: [{url: 'http://pager.invalid'}]}]
+      """;
+  private static final String RULES =
+      """
+      groups:
+      - name: shop
+        interval: 15s
+        rules:
+        - {record: 'job:queue:sum', expr: 'sum by (job) (queue{job="web"})'}
+        - {record: 'instance:queue:twice', expr: 'queue{job="web"} * 2'}
+        - {alert: Sum, expr: 'sum by (job) (queue{job="web"}) > 0', for: 1m}
+        - {alert: Chain, expr: 'job:queue:sum > 0', for: 1m}
+        - {alert: Target, expr: 'queue{instance="web-1"} > 0', for: 1m}
+        - {alert: Absent, expr: absent(other), for: 1m}
+        - {alert: Slow, expr: 'sum(queue) > 0', for: 20m}
+        - {alert: Twice, expr: 'count(queue{job="web"}) > 2 or count(job:queue:sum) > 1', for: 30s}
+      """;
+  private static final Labels EU = Labels.of("cluster", "eu");
+  private static final Duration SCRAPE = Duration.ofSeconds(15);
 
-    private final SplittableRandom random = new SplittableRandom(1);
-    private final SimCluster cluster = new SimCluster(random.split(), 3);
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final SimCluster cluster = new SimCluster(random.split(), 3);
 
-    /// The targets, with the labels that their servers add.
-    private final List<Labels> targets = new ArrayList<>();
+  /// The targets, with the labels that their servers add.
+  private final List<Labels> targets = new ArrayList<>();
 
-    /// What the servers' own rules record.
-    private final Map<Labels, Double> recorded = new LinkedHashMap<>();
+  /// What the servers' own rules record.
+  private final Map<Labels, Double> recorded = new LinkedHashMap<>();
 
-    private final List<String> news = new ArrayList<>();
-    private final Map<String, Alert> last = new LinkedHashMap<>();
-    private Instant began = Instant.MIN;
+  private final List<String> news = new ArrayList<>();
+  private final Map<String, Alert> last = new LinkedHashMap<>();
+  private Instant began = Instant.MIN;
 
-    @AfterEach
-    void close() {
-        cluster.close();
+  @AfterEach
+  void close() {
+    cluster.close();
+  }
+
+  private void addTargets(Labels server, String... instances) {
+    for (String instance : instances) {
+      targets.add(server.with("job", instance.split("-")[0]).with("instance", instance));
     }
+  }
 
-    private void addTargets(Labels server, String... instances) {
-        for (String instance : instances) {
-            targets.add(server.with("job", instance.split("-")[0]).with("instance", instance));
+  /// Runs until all alerts but `Slow` have paged.
+  private void begin(String own) {
+    cluster.setup.configuration = SimSetup.configuration(ROUTES, own, "groups: []");
+    cluster.setup.deliverTo((_, sent) -> {
+      for (Alert alert : sent.alerts()) {
+        if (!alert.name().startsWith("Tocsin")) {
+          news.add((alert.isResolved(sent.now()) ? "-" : "+") + alert.name());
+          last.put(alert.name(), alert);
         }
-    }
+      }
+    });
+    cluster.startAll();
+    pass(2);
+    began = cluster.time.now();
+    reload(own, RULES);
+    pass(4);
+    assertThat(Set.copyOf(news)).containsExactlyInAnyOrder("+Sum", "+Chain", "+Target", "+Absent");
+    news.clear();
+  }
 
-    /// Runs until all alerts but `Slow` have paged.
-    private void begin(String own) {
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, own, "groups: []");
-        cluster.setup.deliverTo((_, sent) -> {
-            for (Alert alert : sent.alerts()) {
-                if (!alert.name().startsWith("Tocsin")) {
-                    news.add((alert.isResolved(sent.now()) ? "-" : "+") + alert.name());
-                    last.put(alert.name(), alert);
-                }
-            }
+  private void reload(String own, String rules) {
+    cluster.setup.configuration = SimSetup.configuration(ROUTES, own, rules);
+    cluster.live().values().forEach(SimMember::reload);
+  }
+
+  /// Scrapes the targets one after another.
+  private void pass(int minutes) {
+    for (long i = Duration.ofMinutes(minutes).dividedBy(SCRAPE); i > 0; i--) {
+      for (Labels target : List.copyOf(targets)) {
+        scrape(target, 1);
+        cluster.time.advance(SCRAPE.dividedBy(targets.size()));
+      }
+      write(recorded);
+    }
+  }
+
+  private void scrape(Labels target, double value) {
+    write(Map.of(target.with("__name__", "up"), value, target.with("__name__", "queue"), value));
+  }
+
+  private void write(Map<Labels, Double> samples) {
+    var request = new ProtoOut(256);
+    new TreeMap<>(samples)
+        .forEach((labels, value) -> {
+          var pairs = new ArrayList<String>();
+          labels.forEachLabel((name, text) -> pairs.addAll(List.of(name, text)));
+          ProtoOut series = SeriesProto.series(pairs.toArray(String[]::new));
+          SeriesProto.addSample(series, cluster.time.now().toEpochMilli(), value);
+          request.message(1, series);
         });
-        cluster.startAll();
-        pass(2);
-        began = cluster.time.now();
-        reload(own, RULES);
-        pass(4);
-        assertThat(Set.copyOf(news))
-                .containsExactlyInAnyOrder("+Sum", "+Chain", "+Target", "+Absent");
-        news.clear();
-    }
+    cluster
+        .balance(random)
+        .ifPresent(member ->
+            member
+                .environment()
+                .threads
+                .execute(
+                    () -> member.member().ingestion().remoteWrite().writeV1(request.toBytes())));
+  }
 
-    private void reload(String own, String rules) {
-        cluster.setup.configuration = SimSetup.configuration(ROUTES, own, rules);
-        cluster.live().values().forEach(SimMember::reload);
-    }
+  private void assertThatNothingFlapped() {
+    pass(22 - (int) Duration.between(began, cluster.time.now()).toMinutes());
+    assertThat(news).containsExactly("+Slow");
+    assertThat(last.get("Slow").startsAt())
+        .isBetween(began.plusSeconds(1_170), began.plusSeconds(1_230));
+  }
 
-    /// Scrapes the targets one after another.
-    private void pass(int minutes) {
-        for (long i = Duration.ofMinutes(minutes).dividedBy(SCRAPE); i > 0; i--) {
-            for (Labels target : List.copyOf(targets)) {
-                scrape(target, 1);
-                cluster.time.advance(SCRAPE.dividedBy(targets.size()));
-            }
-            write(recorded);
-        }
-    }
+  private void roll() {
+    cluster.roll(cluster.time.now(), random);
+    pass(7);
+  }
 
-    private void scrape(Labels target, double value) {
-        write(
-                Map.of(
-                        target.with("__name__", "up"),
-                        value,
-                        target.with("__name__", "queue"),
-                        value));
-    }
+  @Test
+  void restart() {
+    addTargets(EU, "web-1", "web-2");
+    begin("{}");
+    assertThat(last.get("Chain").labels())
+        .isEqualTo(EU.with("alertname", "Chain").with("job", "web"));
+    roll();
+    assertThatNothingFlapped();
+  }
 
-    private void write(Map<Labels, Double> samples) {
-        var request = new ProtoOut(256);
-        new TreeMap<>(samples)
-                .forEach((labels, value) -> {
-                    var pairs = new ArrayList<String>();
-                    labels.forEachLabel((name, text) -> pairs.addAll(List.of(name, text)));
-                    ProtoOut series = SeriesProto.series(pairs.toArray(String[]::new));
-                    SeriesProto.addSample(series, cluster.time.now().toEpochMilli(), value);
-                    request.message(1, series);
-                });
-        cluster.balance(random)
-                .ifPresent(member ->
-                        member.environment()
-                                .threads
-                                .execute(() ->
-                                        member.member()
-                                                .ingestion()
-                                                .remoteWrite()
-                                                .writeV1(request.toBytes())));
-    }
+  @Test
+  void upgradeWithAPair() {
+    cluster.setup.previousRelease = Set.of("a");
+    addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
+    begin("{}");
+    assertThat(last.get("Sum").labels().has("cluster")).isFalse();
+    assertThat(last.get("Target").labels().has("prometheus_replica")).isTrue();
+    cluster.stop("a");
+    pass(1);
+    cluster.setup.previousRelease = Set.of();
+    cluster.start("a");
+    pass(2);
+    addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
+    assertThatNothingFlapped();
+    assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
+  }
 
-    private void assertThatNothingFlapped() {
-        pass(22 - (int) Duration.between(began, cluster.time.now()).toMinutes());
-        assertThat(news).containsExactly("+Slow");
-        assertThat(last.get("Slow").startsAt())
-                .isBetween(began.plusSeconds(1_170), began.plusSeconds(1_230));
-    }
+  @Test
+  void aSingleTargetGetsCompany() {
+    addTargets(EU.with("role", "primary"), "web-1");
+    begin("{}");
+    addTargets(EU.with("role", "standby"), "web-2");
+    pass(2);
+    roll();
+    assertThatNothingFlapped();
+    assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
+  }
 
-    private void roll() {
-        cluster.roll(cluster.time.now(), random);
-        pass(7);
-    }
+  @Test
+  void aLabelBecomesConstantWhenATargetLeaves() {
+    addTargets(EU.with("env", "prod"), "web-1", "web-2");
+    addTargets(EU.with("env", "test"), "db-1");
+    begin("{}");
+    scrape(targets.removeLast(), StaleMarker.VALUE);
+    assertThatNothingFlapped();
+  }
 
-    @Test
-    void restart() {
-        addTargets(EU, "web-1", "web-2");
-        begin("{}");
-        assertThat(last.get("Chain").labels())
-                .isEqualTo(EU.with("alertname", "Chain").with("job", "web"));
-        roll();
-        assertThatNothingFlapped();
-    }
+  @Test
+  void theServerGetsAnExternalLabel() {
+    addTargets(Labels.EMPTY, "web-1", "web-2");
+    begin("{}");
+    targets.replaceAll(target -> target.with("cluster", "eu"));
+    assertThatNothingFlapped();
+    assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
+  }
 
-    @Test
-    void upgradeWithAPair() {
-        cluster.setup.previousRelease = Set.of("a");
-        addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
-        begin("{}");
-        assertThat(last.get("Sum").labels().has("cluster")).isFalse();
-        assertThat(last.get("Target").labels().has("prometheus_replica")).isTrue();
-        cluster.stop("a");
-        pass(1);
-        cluster.setup.previousRelease = Set.of();
-        cluster.start("a");
-        pass(2);
-        addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
-        assertThatNothingFlapped();
-        assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
-    }
+  @Test
+  void aSecondServer() {
+    addTargets(EU, "web-1", "web-2");
+    begin("{}");
+    addTargets(Labels.of("cluster", "us"), "db-1");
+    assertThatNothingFlapped();
+    assertThat(last.get("Slow").labels()).isEqualTo(Labels.of("alertname", "Slow"));
+  }
 
-    @Test
-    void aSingleTargetGetsCompany() {
-        addTargets(EU.with("role", "primary"), "web-1");
-        begin("{}");
-        addTargets(EU.with("role", "standby"), "web-2");
-        pass(2);
-        roll();
-        assertThatNothingFlapped();
-        assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
-    }
+  @Test
+  void aSecondReplica() {
+    addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
+    begin("{}");
+    addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
+    pass(3);
+    targets.removeIf(target -> target.get("prometheus_replica").equals("p-0"));
+    assertThatNothingFlapped();
+  }
 
-    @Test
-    void aLabelBecomesConstantWhenATargetLeaves() {
-        addTargets(EU.with("env", "prod"), "web-1", "web-2");
-        addTargets(EU.with("env", "test"), "db-1");
-        begin("{}");
-        scrape(targets.removeLast(), StaleMarker.VALUE);
-        assertThatNothingFlapped();
-    }
+  @Test
+  void theServerSendsWhatItsOwnRulesRecord() {
+    addTargets(EU, "web-1", "web-2");
+    recorded.put(EU.with("__name__", "job:queue:sum").with("job", "web"), 7.0);
+    recorded.put(targets.getFirst().with("__name__", "instance:queue:twice"), 7.0);
+    begin("{}");
+    reload(
+        "{}",
+        RULES
+            + """
+              - {alert: Theirs, expr: 'max_over_time(job:queue:sum[1m]) == 7 or max_over_time(instance:queue:twice[1m]) == 7'}
+            """);
+    pass(3);
+    write(
+        recorded.keySet().stream()
+            .collect(Collectors.toMap(labels -> labels, _ -> StaleMarker.VALUE)));
+    recorded.clear();
+    assertThatNothingFlapped();
+  }
 
-    @Test
-    void theServerGetsAnExternalLabel() {
-        addTargets(Labels.EMPTY, "web-1", "web-2");
-        begin("{}");
-        targets.replaceAll(target -> target.with("cluster", "eu"));
-        assertThatNothingFlapped();
-        assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
-    }
-
-    @Test
-    void aSecondServer() {
-        addTargets(EU, "web-1", "web-2");
-        begin("{}");
-        addTargets(Labels.of("cluster", "us"), "db-1");
-        assertThatNothingFlapped();
-        assertThat(last.get("Slow").labels()).isEqualTo(Labels.of("alertname", "Slow"));
-    }
-
-    @Test
-    void aSecondReplica() {
-        addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
-        begin("{}");
-        addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
-        pass(3);
-        targets.removeIf(target -> target.get("prometheus_replica").equals("p-0"));
-        assertThatNothingFlapped();
-    }
-
-    @Test
-    void theServerSendsWhatItsOwnRulesRecord() {
-        addTargets(EU, "web-1", "web-2");
-        recorded.put(EU.with("__name__", "job:queue:sum").with("job", "web"), 7.0);
-        recorded.put(targets.getFirst().with("__name__", "instance:queue:twice"), 7.0);
-        begin("{}");
-        reload(
-                "{}",
-                RULES
-                        + """
-                          - {alert: Theirs, expr: 'max_over_time(job:queue:sum[1m]) == 7 or max_over_time(instance:queue:twice[1m]) == 7'}
-                        """);
-        pass(3);
-        write(
-                recorded.keySet().stream()
-                        .collect(Collectors.toMap(labels -> labels, _ -> StaleMarker.VALUE)));
-        recorded.clear();
-        assertThatNothingFlapped();
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"{}", "external_labels: {cluster: eu}"})
-    void anEditAddsTheExternalLabelToAGrouping(String own) {
-        addTargets(EU, "web-1", "web-2");
-        begin(own);
-        reload(own, RULES.replace("by (job)", "by (job, cluster)"));
-        pass(6);
-        reload(own, RULES);
-        assertThatNothingFlapped();
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "external_labels: {cluster: eu}"})
+  void anEditAddsTheExternalLabelToAGrouping(String own) {
+    addTargets(EU, "web-1", "web-2");
+    begin(own);
+    reload(own, RULES.replace("by (job)", "by (job, cluster)"));
+    pass(6);
+    reload(own, RULES);
+    assertThatNothingFlapped();
+  }
 }

@@ -11,7 +11,7 @@ import java.util.Map;
 /// @param opened when the receiver got the alert, which may have been open from an earlier incident
 /// @param extra the pages that began in no incident
 public record PageTimes(
-        Map<String, Duration> margins,
-        Map<String, Instant> notified,
-        Map<String, Instant> opened,
-        long extra) {}
+    Map<String, Duration> margins,
+    Map<String, Instant> notified,
+    Map<String, Instant> opened,
+    long extra) {}

@@ -8,18 +8,18 @@ import java.util.function.Supplier;
 
 @FunctionalInterface
 public interface RouteTokens {
-    /// Permits nothing.
-    RouteTokens NONE = (_, _, _) -> Optional.empty();
+  /// Permits nothing.
+  RouteTokens NONE = (_, _, _) -> Optional.empty();
 
-    /// The caller that a token stands for in this request.
-    ///
-    /// @param path decoded, below the route prefix
-    /// @param presented what the request has that may be a token
-    Optional<Caller> authenticate(String method, String path, Supplier<List<String>> presented);
+  /// The caller that a token stands for in this request.
+  ///
+  /// @param path decoded, below the route prefix
+  /// @param presented what the request has that may be a token
+  Optional<Caller> authenticate(String method, String path, Supplier<List<String>> presented);
 
-    /// Whether a path has a token, and a request presents only others. This decides where there is
-    /// no login, so that a client with a mistyped or revoked token learns of it.
-    default boolean refuses(String method, String path, Supplier<List<String>> presented) {
-        return false;
-    }
+  /// Whether a path has a token, and a request presents only others. This decides where there is no
+  /// login, so that a client with a mistyped or revoked token learns of it.
+  default boolean refuses(String method, String path, Supplier<List<String>> presented) {
+    return false;
+  }
 }

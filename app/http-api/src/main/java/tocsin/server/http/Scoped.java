@@ -9,6 +9,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.METHOD, ElementType.TYPE})
 public @interface Scoped {
-    /// The treatment.
-    Scoping value();
+  /// The treatment.
+  Scoping value();
 }

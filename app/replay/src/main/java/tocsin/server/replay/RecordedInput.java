@@ -1,5 +1,19 @@
 package tocsin.server.replay;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventData;
@@ -15,185 +29,152 @@ import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryPool;
 import tocsin.pipeline.PipelineConfig;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
-import java.util.stream.Collectors;
-
 /// Loads the part of a [Recording] that a run needs, and feeds it to the virtual pipeline at the
 /// original times.
 final class RecordedInput {
-    /// What the virtual pipeline keeps for each distinct alert, with a group of its own.
-    private static final int PIPELINE_BYTES = 2_000;
+  /// What the virtual pipeline keeps for each distinct alert, with a group of its own.
+  private static final int PIPELINE_BYTES = 2_000;
 
-    private final Recording recording;
-    private final Instant from;
-    private final Instant to;
-    private final MemoryLease memory;
-    private final Map<Fingerprint, Alert> stored = new HashMap<>();
-    private final Set<Fingerprint> distinct = new HashSet<>();
-    private final List<Occurrence> occurrences = new ArrayList<>();
-    private final Map<String, EventData.SilenceCopy> silences = new LinkedHashMap<>();
+  private final Recording recording;
+  private final Instant from;
+  private final Instant to;
+  private final MemoryLease memory;
+  private final Map<Fingerprint, Alert> stored = new HashMap<>();
+  private final Set<Fingerprint> distinct = new HashSet<>();
+  private final List<Occurrence> occurrences = new ArrayList<>();
+  private final Map<String, EventData.SilenceCopy> silences = new LinkedHashMap<>();
 
-    /// @param memory holds the input until the run ends
-    RecordedInput(
-            Recording recording, Instant from, Instant to, MemoryPool pool, MemoryLease memory) {
-        this.recording = recording;
-        this.from = from;
-        this.to = to;
-        this.memory = memory;
-        recording
-                .stored()
-                .ifPresent(alerts ->
-                        alerts.get().forEach(alert -> stored.put(alert.fingerprint(), alert)));
-        Occurrences.read(
-                recording.history(), EventQuery.ALL, pool, each -> add(withKnownEnd(each)));
-        addAlertsOlderThanHistory();
-        occurrences.sort(Comparator.comparing(Occurrence::receivedAt));
-        recording
-                .history()
-                .oldest(EventQuery.ALL.kinds(Event.Kind.SILENCE::equals))
-                .forEach(each -> {
-                    if (each.event().data() instanceof EventData.SilenceCopy copy) {
-                        silences.merge(
-                                copy.id(),
-                                copy,
-                                (known, next) ->
-                                        next.updatedAt().isBefore(known.updatedAt())
-                                                ? known
-                                                : next);
-                    }
-                });
-        silences.values()
-                .removeIf(silence ->
-                        !silence.endsAt().isAfter(from)
-                                || !silence.startsAt().isBefore(to)
-                                || !silence.startsAt().isBefore(silence.endsAt()));
+  /// @param memory holds the input until the run ends
+  RecordedInput(
+      Recording recording, Instant from, Instant to, MemoryPool pool, MemoryLease memory) {
+    this.recording = recording;
+    this.from = from;
+    this.to = to;
+    this.memory = memory;
+    recording
+        .stored()
+        .ifPresent(alerts -> alerts.get().forEach(alert -> stored.put(alert.fingerprint(), alert)));
+    Occurrences.read(recording.history(), EventQuery.ALL, pool, each -> add(withKnownEnd(each)));
+    addAlertsOlderThanHistory();
+    occurrences.sort(Comparator.comparing(Occurrence::receivedAt));
+    recording
+        .history()
+        .oldest(EventQuery.ALL.kinds(Event.Kind.SILENCE::equals))
+        .forEach(each -> {
+          if (each.event().data() instanceof EventData.SilenceCopy copy) {
+            silences.merge(
+                copy.id(),
+                copy,
+                (known, next) -> next.updatedAt().isBefore(known.updatedAt()) ? known : next);
+          }
+        });
+    silences
+        .values()
+        .removeIf(silence ->
+            !silence.endsAt().isAfter(from)
+                || !silence.startsAt().isBefore(to)
+                || !silence.startsAt().isBefore(silence.endsAt()));
+  }
+
+  /// An expiry is recorded at the next flush, and not at all if no member was running.
+  private Occurrence withKnownEnd(Occurrence occurrence) {
+    if (occurrence.endedAt().isPresent() || recording.stored().isEmpty()) {
+      return occurrence;
     }
+    Alert alert = stored.get(occurrence.labels().fingerprint());
+    return occurrence.ended(
+        alert == null
+            ? occurrence.receivedAt().plus(PipelineConfig.RESOLVE_TIMEOUT)
+            : alert.endsAt(),
+        true);
+  }
 
-    /// An expiry is recorded at the next flush, and not at all if no member was running.
-    private Occurrence withKnownEnd(Occurrence occurrence) {
-        if (occurrence.endedAt().isPresent() || recording.stored().isEmpty()) {
-            return occurrence;
-        }
-        Alert alert = stored.get(occurrence.labels().fingerprint());
-        return occurrence.ended(
-                alert == null
-                        ? occurrence.receivedAt().plus(PipelineConfig.RESOLVE_TIMEOUT)
-                        : alert.endsAt(),
-                true);
-    }
-
-    private void addAlertsOlderThanHistory() {
-        Instant start = recording.history().start().orElse(to);
-        Set<Fingerprint> older =
-                stored.values().stream()
-                        .filter(alert -> alert.startsAt().isBefore(start))
-                        .map(Alert::fingerprint)
-                        .collect(Collectors.toCollection(HashSet::new));
-        recording
-                .history()
-                .labels(
-                        Set.copyOf(older),
-                        Instant.MAX,
-                        labels -> older.remove(labels.fingerprint()));
+  private void addAlertsOlderThanHistory() {
+    Instant start = recording.history().start().orElse(to);
+    Set<Fingerprint> older =
         stored.values().stream()
-                .filter(alert -> older.contains(alert.fingerprint()))
-                .forEach(alert ->
-                        add(
-                                new Occurrence(
-                                        alert.labels(),
-                                        alert.startsAt(),
-                                        alert.startsAt(),
-                                        Optional.of(alert.endsAt()),
-                                        true,
-                                        true,
-                                        Optional.empty())));
-    }
+            .filter(alert -> alert.startsAt().isBefore(start))
+            .map(Alert::fingerprint)
+            .collect(Collectors.toCollection(HashSet::new));
+    recording
+        .history()
+        .labels(Set.copyOf(older), Instant.MAX, labels -> older.remove(labels.fingerprint()));
+    stored.values().stream()
+        .filter(alert -> older.contains(alert.fingerprint()))
+        .forEach(alert ->
+            add(
+                new Occurrence(
+                    alert.labels(),
+                    alert.startsAt(),
+                    alert.startsAt(),
+                    Optional.of(alert.endsAt()),
+                    true,
+                    true,
+                    Optional.empty())));
+  }
 
-    private void add(Occurrence occurrence) {
-        boolean evaluated =
-                occurrence.fromRule() && recording.ruleNames().contains(occurrence.name());
-        if (!evaluated
-                && !occurrence.receivedAt().isAfter(to)
-                && occurrence.endedAt().filter(from::isAfter).isEmpty()) {
-            memory.grow(
-                    occurrence.heapBytes()
-                            + (distinct.add(occurrence.labels().fingerprint())
-                                    ? PIPELINE_BYTES
-                                    : 0));
-            occurrences.add(occurrence);
-        }
+  private void add(Occurrence occurrence) {
+    boolean evaluated = occurrence.fromRule() && recording.ruleNames().contains(occurrence.name());
+    if (!evaluated
+        && !occurrence.receivedAt().isAfter(to)
+        && occurrence.endedAt().filter(from::isAfter).isEmpty()) {
+      memory.grow(
+          occurrence.heapBytes()
+              + (distinct.add(occurrence.labels().fingerprint()) ? PIPELINE_BYTES : 0));
+      occurrences.add(occurrence);
     }
+  }
 
-    /// Oldest first.
-    List<Occurrence> occurrences() {
-        return occurrences;
-    }
+  /// Oldest first.
+  List<Occurrence> occurrences() {
+    return occurrences;
+  }
 
-    int silencesSince(Instant time) {
-        return (int)
-                silences.values().stream()
-                        .filter(silence -> silence.endsAt().isAfter(time))
-                        .count();
-    }
+  int silencesSince(Instant time) {
+    return (int)
+        silences.values().stream().filter(silence -> silence.endsAt().isAfter(time)).count();
+  }
 
-    void schedule(VirtualLoop loop, VirtualPipeline pipeline) {
-        BiConsumer<Instant, Runnable> at =
-                (time, task) -> loop.after(Duration.between(loop.now(), time), task);
-        silences.values()
-                .forEach(silence ->
-                        at.accept(
-                                silence.startsAt(),
-                                () ->
-                                        pipeline.silence(
-                                                silence.matchers(), loop.now(), silence.endsAt())));
-        for (Occurrence each : occurrences) {
-            if (each.hasFired()) {
-                Instant expiry =
-                        each.endedAt()
-                                .filter(_ -> each.expired())
-                                .orElse(to.plus(Duration.ofDays(1)));
-                at.accept(each.receivedAt(), () -> pipeline.put(version(each, expiry, loop.now())));
-            }
-            each.endedAt()
-                    .filter(_ -> !each.expired())
-                    .ifPresent(end ->
-                            at.accept(end, () -> pipeline.put(version(each, end, loop.now()))));
-        }
-        EventQuery acknowledgements =
-                EventQuery.ALL
-                        .since(loop.now().minus(Acknowledgements.LONGEST))
-                        .before(to)
-                        .kinds(
-                                Set.of(Event.Kind.ACKNOWLEDGED, Event.Kind.UNACKNOWLEDGED)
-                                        ::contains);
-        recording
-                .history()
-                .oldest(acknowledgements)
-                .map(StoredEvent::event)
-                .forEach(event -> at.accept(event.at(), () -> pipeline.acknowledge(event)));
+  void schedule(VirtualLoop loop, VirtualPipeline pipeline) {
+    BiConsumer<Instant, Runnable> at =
+        (time, task) -> loop.after(Duration.between(loop.now(), time), task);
+    silences
+        .values()
+        .forEach(silence ->
+            at.accept(
+                silence.startsAt(),
+                () -> pipeline.silence(silence.matchers(), loop.now(), silence.endsAt())));
+    for (Occurrence each : occurrences) {
+      if (each.hasFired()) {
+        Instant expiry =
+            each.endedAt().filter(_ -> each.expired()).orElse(to.plus(Duration.ofDays(1)));
+        at.accept(each.receivedAt(), () -> pipeline.put(version(each, expiry, loop.now())));
+      }
+      each.endedAt()
+          .filter(_ -> !each.expired())
+          .ifPresent(end -> at.accept(end, () -> pipeline.put(version(each, end, loop.now()))));
     }
+    EventQuery acknowledgements =
+        EventQuery.ALL
+            .since(loop.now().minus(Acknowledgements.LONGEST))
+            .before(to)
+            .kinds(Set.of(Event.Kind.ACKNOWLEDGED, Event.Kind.UNACKNOWLEDGED)::contains);
+    recording
+        .history()
+        .oldest(acknowledgements)
+        .map(StoredEvent::event)
+        .forEach(event -> at.accept(event.at(), () -> pipeline.acknowledge(event)));
+  }
 
-    private static List<Alert> version(Occurrence of, Instant end, Instant now) {
-        return List.of(
-                new Alert(
-                        of.labels(),
-                        Labels.EMPTY,
-                        Collections.min(List.of(of.startsAt(), end)),
-                        end,
-                        now,
-                        "",
-                        false));
-    }
+  private static List<Alert> version(Occurrence of, Instant end, Instant now) {
+    return List.of(
+        new Alert(
+            of.labels(),
+            Labels.EMPTY,
+            Collections.min(List.of(of.startsAt(), end)),
+            end,
+            now,
+            "",
+            false));
+  }
 }

@@ -1,10 +1,5 @@
 package tocsin.server.replay;
 
-import tocsin.alert.Alert;
-import tocsin.history.EventStore;
-import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSpec;
-
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,6 +7,10 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.alert.Alert;
+import tocsin.history.EventStore;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 
 /// The recorded input of a replay: alerts, silences and acknowledgements.
 ///
@@ -21,22 +20,22 @@ import java.util.stream.Stream;
 /// @param relabel applies external labels and relabelling to the alerts of rules
 /// @param warnings the reasons that the history may be incomplete
 public record Recording(
-        EventStore history,
-        Set<String> ruleNames,
-        Optional<Supplier<List<Alert>>> stored,
-        UnaryOperator<List<Alert>> relabel,
-        List<String> warnings) {
-    /// A recording from a data directory.
-    public Recording(EventStore history, Set<String> ruleNames) {
-        this(history, ruleNames, Optional.empty(), UnaryOperator.identity(), List.of());
-    }
+    EventStore history,
+    Set<String> ruleNames,
+    Optional<Supplier<List<Alert>>> stored,
+    UnaryOperator<List<Alert>> relabel,
+    List<String> warnings) {
+  /// A recording from a data directory.
+  public Recording(EventStore history, Set<String> ruleNames) {
+    this(history, ruleNames, Optional.empty(), UnaryOperator.identity(), List.of());
+  }
 
-    /// The names of the alerting rules before and after a change.
-    public static Set<String> alertNames(List<RuleGroupSpec> before, List<RuleGroupSpec> after) {
-        return Stream.concat(before.stream(), after.stream())
-                .flatMap(group -> group.rules().stream())
-                .filter(RuleSpec.Alerting.class::isInstance)
-                .map(RuleSpec::name)
-                .collect(Collectors.toUnmodifiableSet());
-    }
+  /// The names of the alerting rules before and after a change.
+  public static Set<String> alertNames(List<RuleGroupSpec> before, List<RuleGroupSpec> after) {
+    return Stream.concat(before.stream(), after.stream())
+        .flatMap(group -> group.rules().stream())
+        .filter(RuleSpec.Alerting.class::isInstance)
+        .map(RuleSpec::name)
+        .collect(Collectors.toUnmodifiableSet());
+  }
 }

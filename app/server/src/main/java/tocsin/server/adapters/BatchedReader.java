@@ -1,17 +1,15 @@
 package tocsin.server.adapters;
 
-import org.jspecify.annotations.Nullable;
-
-import tocsin.loop.EventLoop;
-import tocsin.loop.Slices;
-import tocsin.server.api.alertmanager.BatchedList;
-import tocsin.server.api.tocsin.LoopCalls;
-
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import tocsin.loop.EventLoop;
+import tocsin.loop.Slices;
+import tocsin.server.api.alertmanager.BatchedList;
+import tocsin.server.api.tocsin.LoopCalls;
 
 /// Reads a long list from a loop in batches, so that other tasks run in between. It prefetches one
 /// batch, so a slow client holds little memory.
@@ -20,57 +18,55 @@ import java.util.function.Function;
 /// @param <A> its state on the loop
 /// @param <V> its view
 final class BatchedReader<Q, A, V> implements BatchedList<V> {
-    private final EventLoop loop;
-    private final Iterator<List<Q>> questions;
-    private final Function<List<Q>, List<A>> onLoop;
-    private final Function<A, V> shown;
-    private @Nullable CompletableFuture<List<A>> ahead;
+  private final EventLoop loop;
+  private final Iterator<List<Q>> questions;
+  private final Function<List<Q>, List<A>> onLoop;
+  private final Function<A, V> shown;
+  private @Nullable CompletableFuture<List<A>> ahead;
 
-    /// Starts fetching the first batch.
-    ///
-    /// @param onLoop runs on the loop, and may omit items
-    /// @param shown runs on the reading thread
-    BatchedReader(
-            EventLoop loop,
-            List<List<Q>> questions,
-            Function<List<Q>, List<A>> onLoop,
-            Function<A, V> shown) {
-        this.loop = loop;
-        this.questions = questions.iterator();
-        this.onLoop = onLoop;
-        this.shown = shown;
-        askAhead();
-    }
+  /// Starts fetching the first batch.
+  ///
+  /// @param onLoop runs on the loop, and may omit items
+  /// @param shown runs on the reading thread
+  BatchedReader(
+      EventLoop loop,
+      List<List<Q>> questions,
+      Function<List<Q>, List<A>> onLoop,
+      Function<A, V> shown) {
+    this.loop = loop;
+    this.questions = questions.iterator();
+    this.onLoop = onLoop;
+    this.shown = shown;
+    askAhead();
+  }
 
-    private void askAhead() {
-        if (questions.hasNext()) {
-            List<Q> question = questions.next();
-            // `ask` could run it on this thread.
-            ahead =
-                    CompletableFuture.completedFuture(question)
-                            .thenComposeAsync(this::answer, loop);
-        } else {
-            ahead = null;
-        }
+  private void askAhead() {
+    if (questions.hasNext()) {
+      List<Q> question = questions.next();
+      // `ask` could run it on this thread.
+      ahead = CompletableFuture.completedFuture(question).thenComposeAsync(this::answer, loop);
+    } else {
+      ahead = null;
     }
+  }
 
-    private CompletableFuture<List<A>> answer(List<Q> question) {
-        var found = new ArrayList<A>(question.size());
-        return Slices.inParts(loop, question, some -> found.addAll(onLoop.apply(some)))
-                .thenApply(_ -> found);
-    }
+  private CompletableFuture<List<A>> answer(List<Q> question) {
+    var found = new ArrayList<A>(question.size());
+    return Slices.inParts(loop, question, some -> found.addAll(onLoop.apply(some)))
+        .thenApply(_ -> found);
+  }
 
-    @Override
-    public List<V> next() throws InterruptedException {
-        while (ahead != null) {
-            List<A> found = LoopCalls.await(ahead);
-            askAhead();
-            if (!found.isEmpty()) {
-                var part = new ArrayList<V>(found.size());
-                found.forEach(each -> part.add(shown.apply(each)));
-                return part;
-            }
-        }
-        return List.of();
+  @Override
+  public List<V> next() throws InterruptedException {
+    while (ahead != null) {
+      List<A> found = LoopCalls.await(ahead);
+      askAhead();
+      if (!found.isEmpty()) {
+        var part = new ArrayList<V>(found.size());
+        found.forEach(each -> part.add(shown.apply(each)));
+        return part;
+      }
     }
+    return List.of();
+  }
 }

@@ -1,5 +1,12 @@
 package tocsin.server.adapters;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.metering.RequestMemory;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
@@ -18,99 +25,91 @@ import tocsin.server.rulecheck.CheckTarget;
 import tocsin.server.rulecheck.RuleChecker;
 import tocsin.server.ui.editor.Trials;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// Checks and replays the editor's drafts, with this member's storages and routing.
 public record MemberTrials(
-        ActiveConfiguration config,
-        RuleSource data,
-        MetadataSource metadata,
-        MemberReplayFactory replays)
-        implements Trials {
-    @Override
-    public RuleChecker checker(RuleGroupSpec group) {
-        Instant now = Instant.now();
-        Map<String, List<MetadataSource.Description>> described = metadata.all();
-        var target =
-                new CheckTarget() {
-                    @Override
-                    public List<RuleSource.Value> query(String expression) {
-                        return data.query(group, expression, now);
-                    }
+    ActiveConfiguration config,
+    RuleSource data,
+    MetadataSource metadata,
+    MemberReplayFactory replays)
+    implements Trials {
+  @Override
+  public RuleChecker checker(RuleGroupSpec group) {
+    Instant now = Instant.now();
+    Map<String, List<MetadataSource.Description>> described = metadata.all();
+    var target =
+        new CheckTarget() {
+          @Override
+          public List<RuleSource.Value> query(String expression) {
+            return data.query(group, expression, now);
+          }
 
-                    @Override
-                    public Set<String> types(String metric) {
-                        return described.getOrDefault(metric, List.of()).stream()
-                                .map(MetadataSource.Description::type)
-                                .collect(Collectors.toSet());
-                    }
-                };
-        RuleGroupSpec complete = withDefaults(List.of(group)).getFirst();
-        return new RuleChecker(
-                replays.storages()
-                        .get()
-                        .opaqueTarget(complete, now.minus(data.offset(complete)))
-                        .orElse(target),
-                data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
-                group.rules());
-    }
+          @Override
+          public Set<String> types(String metric) {
+            return described.getOrDefault(metric, List.of()).stream()
+                .map(MetadataSource.Description::type)
+                .collect(Collectors.toSet());
+          }
+        };
+    RuleGroupSpec complete = withDefaults(List.of(group)).getFirst();
+    return new RuleChecker(
+        replays
+            .storages()
+            .get()
+            .opaqueTarget(complete, now.minus(data.offset(complete)))
+            .orElse(target),
+        data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
+        group.rules());
+  }
 
-    private List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
-        return config.settings()
-                .storages()
-                .withDefaults(groups, RulesPart.settings(config.settings(), replays.externalUrl()));
-    }
+  private List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
+    return config
+        .settings()
+        .storages()
+        .withDefaults(groups, RulesPart.settings(config.settings(), replays.externalUrl()));
+  }
 
-    private static AlertRouting routing(Configuration loaded) {
-        PipelineConfig pipeline = loaded.routing().pipeline();
-        return new AlertRouting(
-                pipeline.route(),
-                loaded.reach().discarding(),
-                loaded.settings().externalLabels(),
-                loaded.settings().outgoing().alerting().relabel());
-    }
+  private static AlertRouting routing(Configuration loaded) {
+    PipelineConfig pipeline = loaded.routing().pipeline();
+    return new AlertRouting(
+        pipeline.route(),
+        loaded.reach().discarding(),
+        loaded.settings().externalLabels(),
+        loaded.settings().outgoing().alerting().relabel());
+  }
 
-    /// Only this group is evaluated. The alerts of all others come from the history, which is much
-    /// faster, and they still inhibit and share notifications.
-    @Override
-    public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
-            throws InterruptedException {
-        ReplayRequest running = replays.of(range, Optional.empty(), Optional.empty());
-        Input all = running.input();
-        List<RuleGroupSpec> before = withDefaults(stored);
-        List<RuleGroupSpec> after = withDefaults(List.of(draft));
-        Recording recorded = all.recording();
-        var input =
-                new Input(
-                        replays.storages()
-                                .get()
-                                .open(Stream.concat(before.stream(), after.stream()).toList()),
-                        new Recording(
-                                recorded.history(),
-                                Recording.alertNames(stored, List.of(draft)),
-                                recorded.stored(),
-                                recorded.relabel(),
-                                recorded.warnings()),
-                        all.from(),
-                        all.to(),
-                        all.night(),
-                        all.options(),
-                        all.limits(),
-                        all.nanos());
-        Change now = running.after();
-        return new ReplayRequest(
-                input,
-                now.with(after),
-                Optional.of(now.with(before)),
-                Optional.empty(),
-                Optional.empty(),
-                RequestMemory.charged(),
-                running.scope());
-    }
+  /// Only this group is evaluated. The alerts of all others come from the history, which is much
+  /// faster, and they still inhibit and share notifications.
+  @Override
+  public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
+      throws InterruptedException {
+    ReplayRequest running = replays.of(range, Optional.empty(), Optional.empty());
+    Input all = running.input();
+    List<RuleGroupSpec> before = withDefaults(stored);
+    List<RuleGroupSpec> after = withDefaults(List.of(draft));
+    Recording recorded = all.recording();
+    var input =
+        new Input(
+            replays.storages().get().open(Stream.concat(before.stream(), after.stream()).toList()),
+            new Recording(
+                recorded.history(),
+                Recording.alertNames(stored, List.of(draft)),
+                recorded.stored(),
+                recorded.relabel(),
+                recorded.warnings()),
+            all.from(),
+            all.to(),
+            all.night(),
+            all.options(),
+            all.limits(),
+            all.nanos());
+    Change now = running.after();
+    return new ReplayRequest(
+        input,
+        now.with(after),
+        Optional.of(now.with(before)),
+        Optional.empty(),
+        Optional.empty(),
+        RequestMemory.charged(),
+        running.scope());
+  }
 }

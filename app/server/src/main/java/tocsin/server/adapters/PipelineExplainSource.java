@@ -1,5 +1,11 @@
 package tocsin.server.adapters;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import tocsin.alert.Alert;
 import tocsin.config.RoutingFragment;
 import tocsin.history.Event;
@@ -20,104 +26,97 @@ import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.teams.TeamConfigs;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Function;
-
 /// Reads the pipeline on its loop, and the history on the caller's thread.
 public record PipelineExplainSource(
-        PipelinePart part,
-        OnCallPart onCall,
-        ActiveConfiguration config,
-        HistoryPart cluster,
-        MemoryPool memory)
-        implements ExplainSource {
-    private <T> T ask(Function<AlertPipeline, T> question) {
-        return part.loop().ask(() -> question.apply(part.pipeline())).join();
-    }
+    PipelinePart part,
+    OnCallPart onCall,
+    ActiveConfiguration config,
+    HistoryPart cluster,
+    MemoryPool memory)
+    implements ExplainSource {
+  private <T> T ask(Function<AlertPipeline, T> question) {
+    return part.loop().ask(() -> question.apply(part.pipeline())).join();
+  }
 
-    @Override
-    public Instant now() {
-        return part.loop().now();
-    }
+  @Override
+  public Instant now() {
+    return part.loop().now();
+  }
 
-    @Override
-    public EventStore history() {
-        return cluster.store();
-    }
+  @Override
+  public EventStore history() {
+    return cluster.store();
+  }
 
-    @Override
-    public List<String> synchronize() throws InterruptedException {
-        return cluster.synchronize();
-    }
+  @Override
+  public List<String> synchronize() throws InterruptedException {
+    return cluster.synchronize();
+  }
 
-    @Override
-    public Optional<Explanation> explain(
-            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
-        return ask(pipeline -> pipeline.explain(alert, events, scope));
-    }
+  @Override
+  public Optional<Explanation> explain(
+      Fingerprint alert, List<Event> events, Optional<Scope> scope) {
+    return ask(pipeline -> pipeline.explain(alert, events, scope));
+  }
 
-    @Override
-    public List<Alert> alerts() {
-        return ask(pipeline -> pipeline.views().all());
-    }
+  @Override
+  public List<Alert> alerts() {
+    return ask(pipeline -> pipeline.views().all());
+  }
 
-    @Override
-    public List<Labels> labels(Set<Fingerprint> alerts) {
-        return ask(pipeline ->
-                alerts.stream()
-                        .flatMap(id -> pipeline.views().alert(id).stream())
-                        .map(view -> view.alert().labels())
-                        .toList());
-    }
+  @Override
+  public List<Labels> labels(Set<Fingerprint> alerts) {
+    return ask(pipeline ->
+        alerts.stream()
+            .flatMap(id -> pipeline.views().alert(id).stream())
+            .map(view -> view.alert().labels())
+            .toList());
+  }
 
-    @Override
-    public List<Route> routes(Labels alert) {
-        return part.config().pipeline().route().match(alert);
-    }
+  @Override
+  public List<Route> routes(Labels alert) {
+    return part.config().pipeline().route().match(alert);
+  }
 
-    @Override
-    public List<Heartbeats.Status> heartbeats() {
-        return ask(_ -> onCall.heartbeats().list());
-    }
+  @Override
+  public List<Heartbeats.Status> heartbeats() {
+    return ask(_ -> onCall.heartbeats().list());
+  }
 
-    @Override
-    public Map<String, String> peopleByReceiver() {
-        return config.current().onCall().peopleByReceiver();
-    }
+  @Override
+  public Map<String, String> peopleByReceiver() {
+    return config.current().onCall().peopleByReceiver();
+  }
 
-    @Override
-    public Optional<RunningConfig> running(Optional<Scope> scope) {
-        TeamConfigs.InForce teams = config.teams().inForce();
-        List<RoutingFragment> fragments = scope.map(teams::fragments).orElseGet(teams::fragments);
-        return Optional.of(
-                ask(pipeline ->
-                        new RunningConfig(
-                                pipeline.config(),
-                                part.reach(),
-                                part.onCallHost().rosters().all(),
-                                pipeline.silences().all(),
-                                fragments,
-                                scope)));
-    }
+  @Override
+  public Optional<RunningConfig> running(Optional<Scope> scope) {
+    TeamConfigs.InForce teams = config.teams().inForce();
+    List<RoutingFragment> fragments = scope.map(teams::fragments).orElseGet(teams::fragments);
+    return Optional.of(
+        ask(pipeline ->
+            new RunningConfig(
+                pipeline.config(),
+                part.reach(),
+                part.onCallHost().rosters().all(),
+                pipeline.silences().all(),
+                fragments,
+                scope)));
+  }
 
-    @Override
-    public boolean limitsGroups() {
-        return part.pipeline().groupLimit() > 0;
-    }
+  @Override
+  public boolean limitsGroups() {
+    return part.pipeline().groupLimit() > 0;
+  }
 
-    @Override
-    public boolean isLive(String member) {
-        MeshPart mesh = cluster.mesh();
-        return member.equals(mesh.self())
-                || mesh.peers().stream().anyMatch(peer -> peer.name().equals(member));
-    }
+  @Override
+  public boolean isLive(String member) {
+    MeshPart mesh = cluster.mesh();
+    return member.equals(mesh.self())
+        || mesh.peers().stream().anyMatch(peer -> peer.name().equals(member));
+  }
 
-    @Override
-    public boolean discards(String receiver) {
-        return part.reach().discards(receiver);
-    }
+  @Override
+  public boolean discards(String receiver) {
+    return part.reach().discards(receiver);
+  }
 }

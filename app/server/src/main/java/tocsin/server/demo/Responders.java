@@ -1,7 +1,6 @@
 package tocsin.server.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,59 +11,51 @@ import java.util.Set;
 
 /// Plays the on-call engineers of the demo: silences one alert and acknowledges two.
 final class Responders {
-    private final DemoClient client;
-    private final Set<String> toAcknowledge =
-            new HashSet<>(Set.of("ReplicationLagHigh", "NodeDown"));
-    private boolean silenced;
+  private final DemoClient client;
+  private final Set<String> toAcknowledge = new HashSet<>(Set.of("ReplicationLagHigh", "NodeDown"));
+  private boolean silenced;
 
-    Responders(DemoClient client) {
-        this.client = client;
+  Responders(DemoClient client) {
+    this.client = client;
+  }
+
+  void respond() throws IOException, InterruptedException {
+    if (!silenced) {
+      silence();
+      silenced = true;
     }
-
-    void respond() throws IOException, InterruptedException {
-        if (!silenced) {
-            silence();
-            silenced = true;
-        }
-        if (toAcknowledge.isEmpty()) {
-            return;
-        }
-        for (JsonNode alert : client.get("/api/v2/alerts")) {
-            if (toAcknowledge.remove(alert.at("/labels/alertname").asText())) {
-                client.post(
-                        "/api/tocsin/v1/acks",
-                        Map.of(
-                                "fingerprint",
-                                alert.path("fingerprint").asText(),
-                                "createdBy",
-                                alert.at("/labels/team").asText() + "-oncall",
-                                "comment",
-                                "Investigating"));
-            }
-        }
+    if (toAcknowledge.isEmpty()) {
+      return;
     }
-
-    private void silence() throws IOException, InterruptedException {
-        Instant now = Instant.now();
+    for (JsonNode alert : client.get("/api/v2/alerts")) {
+      if (toAcknowledge.remove(alert.at("/labels/alertname").asText())) {
         client.post(
-                "/api/v2/silences",
-                Map.of(
-                        "matchers",
-                        List.of(
-                                Map.of(
-                                        "name",
-                                        "alertname",
-                                        "value",
-                                        "BackupTooOld",
-                                        "isRegex",
-                                        false)),
-                        "startsAt",
-                        now.toString(),
-                        "endsAt",
-                        now.plus(Duration.ofHours(4)).toString(),
-                        "createdBy",
-                        "data-oncall",
-                        "comment",
-                        "Backups are paused while the bucket is migrated."));
+            "/api/tocsin/v1/acks",
+            Map.of(
+                "fingerprint",
+                alert.path("fingerprint").asText(),
+                "createdBy",
+                alert.at("/labels/team").asText() + "-oncall",
+                "comment",
+                "Investigating"));
+      }
     }
+  }
+
+  private void silence() throws IOException, InterruptedException {
+    Instant now = Instant.now();
+    client.post(
+        "/api/v2/silences",
+        Map.of(
+            "matchers",
+            List.of(Map.of("name", "alertname", "value", "BackupTooOld", "isRegex", false)),
+            "startsAt",
+            now.toString(),
+            "endsAt",
+            now.plus(Duration.ofHours(4)).toString(),
+            "createdBy",
+            "data-oncall",
+            "comment",
+            "Backups are paused while the bucket is migrated."));
+  }
 }

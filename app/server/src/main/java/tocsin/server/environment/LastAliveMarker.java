@@ -1,10 +1,5 @@
 package tocsin.server.environment;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import tocsin.server.files.RestoreMarker;
-
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,69 +9,71 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tocsin.server.files.RestoreMarker;
 
 /// Touches a file every minute, so that the next start knows how long the member was down. The maps
 /// cannot show that, because they may be idle for days. Its second line is the heap in use, in MiB,
 /// by which `tools/collector.sh` chooses the garbage collector.
 final class LastAliveMarker implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LastAliveMarker.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LastAliveMarker.class);
 
-    private final Path file;
-    private final long before;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("pulse").daemon(true).factory());
+  private final Path file;
+  private final long before;
+  private final ScheduledExecutorService timer =
+      Executors.newSingleThreadScheduledExecutor(
+          Thread.ofPlatform().name("pulse").daemon(true).factory());
 
-    private final LongSupplier heapBytes;
+  private final LongSupplier heapBytes;
 
-    /// The recent peak, which fades over some hours. It outlasts a restart, after which the heap is
-    /// at first empty.
-    private long heapMib;
+  /// The recent peak, which fades over some hours. It outlasts a restart, after which the heap is
+  /// at first empty.
+  private long heapMib;
 
-    private LastAliveMarker(Path file, long before, LongSupplier heapBytes) throws IOException {
-        this.heapBytes = heapBytes;
-        this.heapMib = before == 0 ? 0 : storedHeapMib(file);
-        this.file = file;
-        this.before = before;
+  private LastAliveMarker(Path file, long before, LongSupplier heapBytes) throws IOException {
+    this.heapBytes = heapBytes;
+    this.heapMib = before == 0 ? 0 : storedHeapMib(file);
+    this.file = file;
+    this.before = before;
+  }
+
+  /// Reads the previous time, and starts updating it.
+  static LastAliveMarker begin(Path folder, LongSupplier heapBytes) throws IOException {
+    Path file = folder.resolve(RestoreMarker.ALIVE);
+    long before = RestoreMarker.lastAlive(folder);
+    var lastAliveMarker = new LastAliveMarker(file, before, heapBytes);
+    lastAliveMarker.mark();
+    var _ =
+        lastAliveMarker.timer.scheduleWithFixedDelay(lastAliveMarker::mark, 1, 1, TimeUnit.MINUTES);
+    return lastAliveMarker;
+  }
+
+  /// When the process before this one was last alive, in milliseconds since 1970; 0 when that is
+  /// not known.
+  long before() {
+    return before;
+  }
+
+  private static long storedHeapMib(Path file) throws IOException {
+    return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+        .filter(line -> line.matches("\\d{1,9}"))
+        .mapToLong(Long::parseLong)
+        .findFirst()
+        .orElse(0);
+  }
+
+  private void mark() {
+    heapMib = Math.max(heapBytes.getAsLong() >> 20, heapMib * 99 / 100);
+    try {
+      Files.writeString(file, Instant.now() + "\n" + heapMib + "\n");
+    } catch (IOException e) {
+      LOG.atDebug().addKeyValue("file", file).log("Updating the last-alive marker failed", e);
     }
+  }
 
-    /// Reads the previous time, and starts updating it.
-    static LastAliveMarker begin(Path folder, LongSupplier heapBytes) throws IOException {
-        Path file = folder.resolve(RestoreMarker.ALIVE);
-        long before = RestoreMarker.lastAlive(folder);
-        var lastAliveMarker = new LastAliveMarker(file, before, heapBytes);
-        lastAliveMarker.mark();
-        var _ =
-                lastAliveMarker.timer.scheduleWithFixedDelay(
-                        lastAliveMarker::mark, 1, 1, TimeUnit.MINUTES);
-        return lastAliveMarker;
-    }
-
-    /// When the process before this one was last alive, in milliseconds since 1970; 0 when that is
-    /// not known.
-    long before() {
-        return before;
-    }
-
-    private static long storedHeapMib(Path file) throws IOException {
-        return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                .filter(line -> line.matches("\\d{1,9}"))
-                .mapToLong(Long::parseLong)
-                .findFirst()
-                .orElse(0);
-    }
-
-    private void mark() {
-        heapMib = Math.max(heapBytes.getAsLong() >> 20, heapMib * 99 / 100);
-        try {
-            Files.writeString(file, Instant.now() + "\n" + heapMib + "\n");
-        } catch (IOException e) {
-            LOG.atDebug().addKeyValue("file", file).log("Updating the last-alive marker failed", e);
-        }
-    }
-
-    @Override
-    public void close() {
-        timer.shutdownNow();
-    }
+  @Override
+  public void close() {
+    timer.shutdownNow();
+  }
 }

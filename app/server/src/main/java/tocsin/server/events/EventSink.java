@@ -5,12 +5,12 @@ import java.util.List;
 
 /// The destination of an output's events.
 interface EventSink {
-    /// Writes encoded events. May block.
-    void write(List<byte[]> events) throws IOException, InterruptedException;
+  /// Writes encoded events. May block.
+  void write(List<byte[]> events) throws IOException, InterruptedException;
 
-    default byte[] encode(ProtoMessage event) {
-        return event.toJson();
-    }
+  default byte[] encode(ProtoMessage event) {
+    return event.toJson();
+  }
 
-    default void close() {}
+  default void close() {}
 }

@@ -2,12 +2,12 @@ package tocsin.server.log;
 
 /// The minimum severity that is logged.
 public enum LogLevel {
-    /// Everything.
-    DEBUG,
-    /// Normal operation.
-    INFO,
-    /// Conditions that may need attention.
-    WARN,
-    /// Failures.
-    ERROR
+  /// Everything.
+  DEBUG,
+  /// Normal operation.
+  INFO,
+  /// Conditions that may need attention.
+  WARN,
+  /// Failures.
+  ERROR
 }

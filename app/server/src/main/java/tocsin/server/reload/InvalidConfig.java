@@ -1,36 +1,36 @@
 package tocsin.server.reload;
 
-import tocsin.labels.Labels;
-import tocsin.problem.Problem;
-import tocsin.problem.ProblemKind;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.labels.Labels;
+import tocsin.problem.Problem;
+import tocsin.problem.ProblemKind;
 
 /// Decides when invalid files raise `TocsinConfigInvalid`. Its labels do not name the member, so
 /// one mistake is one alert.
 final class InvalidConfig {
-    /// Files that belong together can change a moment apart, and the next reload then succeeds.
-    private static final Duration PENDING = Duration.ofSeconds(30);
+  /// Files that belong together can change a moment apart, and the next reload then succeeds.
+  private static final Duration PENDING = Duration.ofSeconds(30);
 
-    /// Empty if the error has existed since the start. It is then reported at once.
-    private Optional<Instant> lastValid = Optional.empty();
+  /// Empty if the error has existed since the start. It is then reported at once.
+  private Optional<Instant> lastValid = Optional.empty();
 
-    /// @param errors one on each line; empty if all files are valid
-    Optional<Problem> check(Instant now, Optional<String> errors) {
-        if (errors.isEmpty()) {
-            lastValid = Optional.of(now);
-        }
-        return errors.filter(_ -> lastValid.filter(now.minus(PENDING)::isBefore).isEmpty())
-                .map(text ->
-                        new Problem(
-                                ProblemKind.CONFIG_INVALID,
-                                Labels.EMPTY,
-                                Problem.State.FIRING,
-                                "Tocsin runs with its last valid configuration",
-                                "Changes will not apply until the files are corrected. "
-                                        + LoadRecorder.errors(text, Set.of())));
+  /// @param errors one on each line; empty if all files are valid
+  Optional<Problem> check(Instant now, Optional<String> errors) {
+    if (errors.isEmpty()) {
+      lastValid = Optional.of(now);
     }
+    return errors
+        .filter(_ -> lastValid.filter(now.minus(PENDING)::isBefore).isEmpty())
+        .map(text ->
+            new Problem(
+                ProblemKind.CONFIG_INVALID,
+                Labels.EMPTY,
+                Problem.State.FIRING,
+                "Tocsin runs with its last valid configuration",
+                "Changes will not apply until the files are corrected. "
+                    + LoadRecorder.errors(text, Set.of())));
+  }
 }

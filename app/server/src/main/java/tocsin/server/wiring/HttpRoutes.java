@@ -1,7 +1,15 @@
 package tocsin.server.wiring;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
 import tocsin.config.OwnFilePrinter;
 import tocsin.config.settings.Scopes;
 import tocsin.labels.Matcher;
@@ -133,396 +141,371 @@ import tocsin.server.ui.status.Received;
 import tocsin.storage.replication.ReplicationStatus;
 import tocsin.version.Version;
 
-import java.io.IOException;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
-
 /// All HTTP resources of a member: the Alertmanager, Prometheus and Tocsin APIs, and the web UI.
 ///
 /// @param clients detects disconnected clients
 record HttpRoutes(
-        Options options,
-        PrometheusRegistry registry,
-        MemoryBudget budget,
-        Member member,
-        ConfigReader reader,
-        ClusterFiles files,
-        StoredHistory stored,
-        Telemetry telemetry,
-        StoragesPart storages,
-        ShadowRulesPart shadowRules,
-        AlertmanagersPart alertmanagers,
-        Replays replays,
-        ConsolePart console,
-        ClientWatch clients,
-        Instant started) {
+    Options options,
+    PrometheusRegistry registry,
+    MemoryBudget budget,
+    Member member,
+    ConfigReader reader,
+    ClusterFiles files,
+    StoredHistory stored,
+    Telemetry telemetry,
+    StoragesPart storages,
+    ShadowRulesPart shadowRules,
+    AlertmanagersPart alertmanagers,
+    Replays replays,
+    ConsolePart console,
+    ClientWatch clients,
+    Instant started) {
 
-    /// All resources and handlers.
-    ///
-    /// @param externalUrl where people reach this installation
-    /// @param prefix the path below which the routes are served
-    List<Object> pages(String externalUrl, String prefix, ControlPages control) {
-        var conventions = new Conventions();
-        var promConventions = new PromConventions();
-        var inbox = new Inbox(member.pipeline().loop());
-        List<Object> pages = new ArrayList<>();
-        pages.add(new Errors(List.of(conventions, promConventions)));
-        pages.add(conventions);
-        pages.add(promConventions);
-        pages.addAll(alertmanagerApi());
-        OutboxService outbox =
-                new ScopedOutbox(
-                        new PipelineOutboxService(
-                                member.pipeline(), history(), routing(), externalUrl),
-                        routing());
-        pages.add(new OutboxResource(outbox));
-        pages.add(new ReceiversResource(outbox));
-        Forwarding forwarding = storages.forwarding();
-        pages.add(forwarding);
-        pages.addAll(prometheusApi(forwarding));
-        configApi().ifPresent(configs -> pages.addAll(configApi(configs)));
-        pages.add(inbox);
-        var making =
-                new MemberReplayFactory(
-                        member.config(),
-                        reader,
-                        storages.queries(),
-                        storages::forReplay,
-                        recorded(),
-                        alerts -> RuleAlertSink.labelled(member.config().settings(), alerts),
-                        member.pipeline().onCallHost().rosters(),
-                        externalUrl);
-        pages.addAll(
-                UserInterface.pages(
-                        shown(inbox, outbox, making),
-                        Optional.of(shadowRules.shadow()),
-                        ruleEditor(making),
-                        Optional.of(
-                                new OnCallPage.Ports(
-                                        member.pipeline().onCallHost().rosters(),
-                                        member.onCall().calendars(),
-                                        member.onCall().heartbeats(),
-                                        member.pipeline().loop()))));
-        pages.add(
-                new ClusterResource(
-                        member.mesh()::inDetail,
-                        member.mesh().reachability(),
-                        () -> cluster().get().status(),
-                        member.rules()::members,
-                        Version.TOCSIN));
-        pages.add(new EvaluationsResource(ruleStatus()));
-        pages.add(new ReplayResource(replays, making, member.clock()));
-        pages.add(new ShadowResource(member.pipeline().shadow()));
-        pages.add(new ShadowRulesResource(shadowRules.shadow()));
-        pages.add(slackActions());
-        pages.add(
-                new TwilioResource(
-                        () -> member.pipeline().config().pipeline().receivers(),
-                        new PipelineAckService(member.pipeline())::reply));
-        pages.add(
-                new BackupResource(
-                        new BackupSource(
-                                options.storage().path(),
-                                DataFormat.VERSION,
-                                member.mesh()::snapshot,
-                                member.store().store(),
-                                member.clock(),
-                                this::stateSince,
-                                () ->
-                                        member.ingestion()
-                                                .replicationStatus()
-                                                .map(ReplicationStatus::isComplete)
-                                                .orElse(true)),
-                        cluster()));
-        pages.add(new OpenApiResource(externalUrl));
-        RunbooksMetric.register(registry, externalUrl);
-        pages.add(new MetricsPage(registry));
-        pages.add(control);
-        pages.add(new RequestMetrics(prefix, registry));
-        pages.add(
-                new RefusedRequests(
-                        prefix, member.pipeline().rejectedAlerts(), member::postRefused));
-        pages.add(telemetry.requestHandler());
-        // The last handler is the outermost.
-        configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs)));
-        return pages;
-    }
-
-    /// Empty without `--web.enable-config-api`.
-    private Optional<ConfigService> configApi() {
-        return Optional.of(member.storedConfigs()).filter(_ -> options.web().configApi());
-    }
-
-    private List<Object> configApi(ConfigService configs) {
-        return List.of(
-                new MimirErrors(),
-                new BuildInfoResource(),
-                new RuleGroupsResource(configs),
-                new AlertmanagerConfigResource(configs),
-                new TenantRulesResource(configs, member.rules()::groups, Parser::selector),
-                new OnCallConfigResource(configs),
-                new VersionsResource(configs));
-    }
-
-    private ClusterStatuses cluster() {
-        return new ClusterStatuses(member.mesh());
-    }
-
-    /// The history is the whole cluster's and is restored with a backup, so only a total loss moves
-    /// its start. The age of the directory stands in where the history's retention is short.
-    private Instant stateSince() throws IOException {
-        Instant own = DataDirectory.firstUse(options.storage().path());
-        return stored.disk().store().start().filter(own::isAfter).orElse(own);
-    }
-
-    private HistoryPart history() {
-        return new HistoryPart(stored.disk(), stored.replication(), member.mesh());
-    }
-
-    private SampleReads reads() {
-        return new SampleReads(member.store().store(), member.store().metadata(), member.clock());
-    }
-
-    private SilenceService silences() {
-        SilenceAutomation automation = member.silences().automation();
-        return new LoopSilenceService(
-                member.silences().loop(),
-                automation.recurring(),
-                automation::settings,
-                member.clock()::instant);
-    }
-
-    private TeamRouting routing() {
-        return new TeamRouting(
-                () -> member.pipeline().config().pipeline().route(),
-                () -> member.config().teams().inForce());
-    }
-
-    private Alerting alerting() {
-        return new ScopedAlerting(
-                new PipelineAlerting(member.pipeline(), telemetry),
-                routing(),
-                member.teams().quotas());
-    }
-
-    private AckService acks() {
-        return new ScopedAcks(new PipelineAckService(member.pipeline()));
-    }
-
-    private List<Object> alertmanagerApi() {
-        Alerting alerting = alerting();
-        ExplainService explain = explainService();
-        var parser = new MatcherParser(options.matchers(), "api");
-        Function<String, Matcher> matchers = parser::one;
-        var metrics = new ApiMetrics(registry);
-        Options.AlertSize size = options.alerts().size();
-        List<Object> pages = new ArrayList<>();
-        pages.add(new AlertsResource(alerting, matchers));
-        pages.add(
-                new AlertPostHandler(
-                        alerting,
-                        parser::accepts,
-                        new AlertBounds(
-                                size.maxLabels(),
-                                size.maxNameBytes(),
-                                size.maxValueBytes(),
-                                size.maxBytes()),
-                        member.pipeline().pipeline().pool(),
-                        metrics));
-        pages.add(new GroupsResource(alerting, matchers));
-        pages.add(new SilencesResource(alerting, matchers));
-        pages.add(new SilencePostHandler(alerting, parser::accepts));
-        pages.add(new SilenceResource(alerting));
-        pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
-        pages.add(new PolicyResource(silences()));
-        pages.add(
-                new SchedulesResource(
-                        member.pipeline().onCallHost().rosters(), member.pipeline().loop()));
-        var heartbeats =
-                new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
-        pages.add(heartbeats);
-        pages.add(new SourcesResource(member.sources()::report));
-        pages.add(new ProblemsResource(problems()));
-        pages.add(new OpsgeniePingResource(heartbeats));
-        pages.add(new AcksResource(acks(), alerting, matchers));
-        pages.add(new ExplainResource(explain, matchers));
-        pages.add(new NoiseResource(explain.source(), matchers));
-        pages.add(new HistoryResource(explain.source(), matchers));
-        pages.add(new StatusResource(alerting, cluster(), matchers, Version.ALERTMANAGER));
-        return pages;
-    }
-
-    private SlackResource slackActions() {
-        var actions = new MessageActions(alerting(), acks(), routing().root());
-        return new SlackResource(
-                () -> member.pipeline().config().pipeline().receivers(),
+  /// All resources and handlers.
+  ///
+  /// @param externalUrl where people reach this installation
+  /// @param prefix the path below which the routes are served
+  List<Object> pages(String externalUrl, String prefix, ControlPages control) {
+    var conventions = new Conventions();
+    var promConventions = new PromConventions();
+    var inbox = new Inbox(member.pipeline().loop());
+    List<Object> pages = new ArrayList<>();
+    pages.add(new Errors(List.of(conventions, promConventions)));
+    pages.add(conventions);
+    pages.add(promConventions);
+    pages.addAll(alertmanagerApi());
+    OutboxService outbox =
+        new ScopedOutbox(
+            new PipelineOutboxService(member.pipeline(), history(), routing(), externalUrl),
+            routing());
+    pages.add(new OutboxResource(outbox));
+    pages.add(new ReceiversResource(outbox));
+    Forwarding forwarding = storages.forwarding();
+    pages.add(forwarding);
+    pages.addAll(prometheusApi(forwarding));
+    configApi().ifPresent(configs -> pages.addAll(configApi(configs)));
+    pages.add(inbox);
+    var making =
+        new MemberReplayFactory(
+            member.config(),
+            reader,
+            storages.queries(),
+            storages::forReplay,
+            recorded(),
+            alerts -> RuleAlertSink.labelled(member.config().settings(), alerts),
+            member.pipeline().onCallHost().rosters(),
+            externalUrl);
+    pages.addAll(
+        UserInterface.pages(
+            shown(inbox, outbox, making),
+            Optional.of(shadowRules.shadow()),
+            ruleEditor(making),
+            Optional.of(
+                new OnCallPage.Ports(
+                    member.pipeline().onCallHost().rosters(),
+                    member.onCall().calendars(),
+                    member.onCall().heartbeats(),
+                    member.pipeline().loop()))));
+    pages.add(
+        new ClusterResource(
+            member.mesh()::inDetail,
+            member.mesh().reachability(),
+            () -> cluster().get().status(),
+            member.rules()::members,
+            Version.TOCSIN));
+    pages.add(new EvaluationsResource(ruleStatus()));
+    pages.add(new ReplayResource(replays, making, member.clock()));
+    pages.add(new ShadowResource(member.pipeline().shadow()));
+    pages.add(new ShadowRulesResource(shadowRules.shadow()));
+    pages.add(slackActions());
+    pages.add(
+        new TwilioResource(
+            () -> member.pipeline().config().pipeline().receivers(),
+            new PipelineAckService(member.pipeline())::reply));
+    pages.add(
+        new BackupResource(
+            new BackupSource(
+                options.storage().path(),
+                DataFormat.VERSION,
+                member.mesh()::snapshot,
+                member.store().store(),
+                member.clock(),
+                this::stateSince,
                 () ->
-                        routing()
-                                .receiverScopes(
-                                        member.config().serverRouting().pipeline().receivers()),
-                actions,
-                member.pipeline().shadow().isPresent(),
-                registry);
-    }
+                    member
+                        .ingestion()
+                        .replicationStatus()
+                        .map(ReplicationStatus::isComplete)
+                        .orElse(true)),
+            cluster()));
+    pages.add(new OpenApiResource(externalUrl));
+    RunbooksMetric.register(registry, externalUrl);
+    pages.add(new MetricsPage(registry));
+    pages.add(control);
+    pages.add(new RequestMetrics(prefix, registry));
+    pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts(), member::postRefused));
+    pages.add(telemetry.requestHandler());
+    // The last handler is the outermost.
+    configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs)));
+    return pages;
+  }
 
-    private List<Object> prometheusApi(Forwarding forwarding) {
-        var queries =
-                new QueryHandlers(storages.engine(), forwarding::forward, clients, member.clock());
-        var writes = new SampleWrites(member.ingestion(), member.store().store());
-        var process =
-                new ProcessView(
-                        Version.PROMETHEUS,
-                        started,
-                        options.flags(),
-                        () -> member.config().current().ruleEngineYaml(),
-                        member.store().store().retention()::time,
-                        new GaugeReading(registry)::value);
-        var messages = new MessageMemory(budget, registry);
-        return List.of(
-                queries.instantHandler(),
-                queries.rangeHandler(),
-                new FormatResource(storages.queries()::parse),
-                new ParseResource(storages.queries()::parse),
-                new SeriesResource(storages.source(), Parser::selector, reads().descriptions()),
-                new ExemplarsResource(reads().exemplars(), storages.queries()::parse),
-                new RulesResource(member.rules()::groups, Parser::selector),
-                new WriteResource(writes.remoteWrite(), messages),
-                new OtlpResource(writes.otlp(), messages),
-                new FederateResource(
-                        reads().federation(
-                                        () -> member.config().settings().externalLabels(),
-                                        options.query().lookback()),
-                        Parser::selector),
-                new BlocksResource(reads()::blocks),
-                new ReadResource(
-                        reads().remoteRead(() -> member.config().settings().externalLabels()),
-                        messages),
-                new AdminResource(
-                        options.web().adminApi() ? Optional.of(writes) : Optional.empty(),
-                        Parser::selector),
-                new TargetsResource(alertmanagers::view),
-                new FeaturesResource(
-                        storages.queries().language(),
-                        options.query().features(),
-                        options.web().adminApi(),
-                        writes.otlp().isPresent()),
-                new PromStatusResource(process, member.store().store()));
-    }
+  /// Empty without `--web.enable-config-api`.
+  private Optional<ConfigService> configApi() {
+    return Optional.of(member.storedConfigs()).filter(_ -> options.web().configApi());
+  }
 
-    private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
-        var data = ruleSource();
-        var trials = new MemberTrials(member.config(), data, reads().descriptions(), making);
-        return configApi().map(configs -> new RuleEditor(configs, trials, replays));
-    }
+  private List<Object> configApi(ConfigService configs) {
+    return List.of(
+        new MimirErrors(),
+        new BuildInfoResource(),
+        new RuleGroupsResource(configs),
+        new AlertmanagerConfigResource(configs),
+        new TenantRulesResource(configs, member.rules()::groups, Parser::selector),
+        new OnCallConfigResource(configs),
+        new VersionsResource(configs));
+  }
 
-    private ExplainService explainService() {
-        return new ExplainService(new RequestExplainSource(recorded()), ruleSource());
-    }
+  private ClusterStatuses cluster() {
+    return new ClusterStatuses(member.mesh());
+  }
 
-    private LoadedRuleSource ruleSource() {
-        return new LoadedRuleSource(
-                ruleStatus(),
-                storages.consoleQueries(),
-                member.config(),
-                member.rules().storages().lateArrivals(),
-                member.rules().delays(),
-                member.sources(),
-                files);
-    }
+  /// The history is the whole cluster's and is restored with a backup, so only a total loss moves
+  /// its start. The age of the directory stands in where the history's retention is short.
+  private Instant stateSince() throws IOException {
+    Instant own = DataDirectory.firstUse(options.storage().path());
+    return stored.disk().store().start().filter(own::isAfter).orElse(own);
+  }
 
-    private PipelineExplainSource recorded() {
-        return new PipelineExplainSource(
-                member.pipeline(),
-                member.onCall(),
-                member.config(),
-                history(),
-                budget.pool(MemoryUse.QUERIES));
-    }
+  private HistoryPart history() {
+    return new HistoryPart(stored.disk(), stored.replication(), member.mesh());
+  }
 
-    private ScopedRuleStatus ruleStatus() {
-        return new ScopedRuleStatus(new MemberRuleStatus(member.rules(), reader));
-    }
+  private SampleReads reads() {
+    return new SampleReads(member.store().store(), member.store().metadata(), member.clock());
+  }
 
-    private UserInterface.Ports shown(
-            Inbox inbox, OutboxService outbox, MemberReplayFactory making) {
-        var versions = new LinkedHashMap<String, String>();
-        versions.put("Tocsin", Version.TOCSIN);
-        versions.put("Alertmanager API", Version.ALERTMANAGER);
-        versions.put("Prometheus API", Version.PROMETHEUS);
-        versions.put("Java", System.getProperty("java.version"));
-        return new UserInterface.Ports(
-                alerting(),
-                member.pipeline().shadow(),
-                cluster(),
-                () -> PeerProgress.of(member.mesh().inDetail()),
-                this::missingPeers,
-                ruleStatus(),
-                member.sources()::report,
-                new ReplayPage.Replaying(replays, making),
-                new RuleLinkQueries(storages.consoleQueries(), ruleStatus()),
-                explainService(),
-                acks(),
-                routing()::visibleRoot,
-                () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
-                outbox,
-                new MatcherParser(options.matchers(), "ui")::list,
-                new Build(
-                        started,
-                        versions,
-                        reader::refused,
-                        member.memory()::problems,
-                        () -> OwnFilePrinter.print(member.config().current().ownText())),
-                new ScopedSilences(silences()),
-                console.notebooks(),
-                member.teams(),
-                this::teamNames,
-                problems(),
-                console.submissions());
-    }
+  private SilenceService silences() {
+    SilenceAutomation automation = member.silences().automation();
+    return new LoopSilenceService(
+        member.silences().loop(),
+        automation.recurring(),
+        automation::settings,
+        member.clock()::instant);
+  }
 
-    /// A sentence for each member that is missing.
-    private List<String> missingPeers() {
-        var byAddress = new TreeMap<String, String>();
-        member.mesh()
-                .absentPeers()
-                .forEach(peer ->
-                        byAddress.put(
-                                peer.address(),
-                                peer.text()
-                                        + (peer.hasLeft() ? " was stopped" : " does not respond")));
-        member.mesh()
-                .reachability()
-                .unreachable()
-                .forEach(peer -> byAddress.put(peer.address(), peer.message()));
-        return List.copyOf(byAddress.values());
-    }
+  private TeamRouting routing() {
+    return new TeamRouting(
+        () -> member.pipeline().config().pipeline().route(),
+        () -> member.config().teams().inForce());
+  }
 
-    private VisibleProblems problems() {
-        return new VisibleProblems(member::problems, member::retire, routing());
-    }
+  private Alerting alerting() {
+    return new ScopedAlerting(
+        new PipelineAlerting(member.pipeline(), telemetry), routing(), member.teams().quotas());
+  }
 
-    private Optional<TeamPicker.Teams> teamNames() {
-        Scopes scopes = member.config().scopes();
-        var names = new TreeSet<>(scopes.teams().keySet());
-        member.config()
-                .teams()
-                .inForce()
-                .documents()
-                .forEach(each ->
-                        each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
-        return names.isEmpty() && !scopes.enabled()
-                ? Optional.empty()
-                : Optional.of(new TeamPicker.Teams(scopes.label(), names));
-    }
+  private AckService acks() {
+    return new ScopedAcks(new PipelineAckService(member.pipeline()));
+  }
 
-    private static Received received(Inbox.Entry entry) {
-        return new Received(
-                entry.at(), entry.receiver(), entry.status(), entry.title(), entry.body());
-    }
+  private List<Object> alertmanagerApi() {
+    Alerting alerting = alerting();
+    ExplainService explain = explainService();
+    var parser = new MatcherParser(options.matchers(), "api");
+    Function<String, Matcher> matchers = parser::one;
+    var metrics = new ApiMetrics(registry);
+    Options.AlertSize size = options.alerts().size();
+    List<Object> pages = new ArrayList<>();
+    pages.add(new AlertsResource(alerting, matchers));
+    pages.add(
+        new AlertPostHandler(
+            alerting,
+            parser::accepts,
+            new AlertBounds(
+                size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes()),
+            member.pipeline().pipeline().pool(),
+            metrics));
+    pages.add(new GroupsResource(alerting, matchers));
+    pages.add(new SilencesResource(alerting, matchers));
+    pages.add(new SilencePostHandler(alerting, parser::accepts));
+    pages.add(new SilenceResource(alerting));
+    pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
+    pages.add(new PolicyResource(silences()));
+    pages.add(
+        new SchedulesResource(member.pipeline().onCallHost().rosters(), member.pipeline().loop()));
+    var heartbeats = new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
+    pages.add(heartbeats);
+    pages.add(new SourcesResource(member.sources()::report));
+    pages.add(new ProblemsResource(problems()));
+    pages.add(new OpsgeniePingResource(heartbeats));
+    pages.add(new AcksResource(acks(), alerting, matchers));
+    pages.add(new ExplainResource(explain, matchers));
+    pages.add(new NoiseResource(explain.source(), matchers));
+    pages.add(new HistoryResource(explain.source(), matchers));
+    pages.add(new StatusResource(alerting, cluster(), matchers, Version.ALERTMANAGER));
+    return pages;
+  }
+
+  private SlackResource slackActions() {
+    var actions = new MessageActions(alerting(), acks(), routing().root());
+    return new SlackResource(
+        () -> member.pipeline().config().pipeline().receivers(),
+        () -> routing().receiverScopes(member.config().serverRouting().pipeline().receivers()),
+        actions,
+        member.pipeline().shadow().isPresent(),
+        registry);
+  }
+
+  private List<Object> prometheusApi(Forwarding forwarding) {
+    var queries =
+        new QueryHandlers(storages.engine(), forwarding::forward, clients, member.clock());
+    var writes = new SampleWrites(member.ingestion(), member.store().store());
+    var process =
+        new ProcessView(
+            Version.PROMETHEUS,
+            started,
+            options.flags(),
+            () -> member.config().current().ruleEngineYaml(),
+            member.store().store().retention()::time,
+            new GaugeReading(registry)::value);
+    var messages = new MessageMemory(budget, registry);
+    return List.of(
+        queries.instantHandler(),
+        queries.rangeHandler(),
+        new FormatResource(storages.queries()::parse),
+        new ParseResource(storages.queries()::parse),
+        new SeriesResource(storages.source(), Parser::selector, reads().descriptions()),
+        new ExemplarsResource(reads().exemplars(), storages.queries()::parse),
+        new RulesResource(member.rules()::groups, Parser::selector),
+        new WriteResource(writes.remoteWrite(), messages),
+        new OtlpResource(writes.otlp(), messages),
+        new FederateResource(
+            reads()
+                .federation(
+                    () -> member.config().settings().externalLabels(), options.query().lookback()),
+            Parser::selector),
+        new BlocksResource(reads()::blocks),
+        new ReadResource(
+            reads().remoteRead(() -> member.config().settings().externalLabels()), messages),
+        new AdminResource(
+            options.web().adminApi() ? Optional.of(writes) : Optional.empty(), Parser::selector),
+        new TargetsResource(alertmanagers::view),
+        new FeaturesResource(
+            storages.queries().language(),
+            options.query().features(),
+            options.web().adminApi(),
+            writes.otlp().isPresent()),
+        new PromStatusResource(process, member.store().store()));
+  }
+
+  private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
+    var data = ruleSource();
+    var trials = new MemberTrials(member.config(), data, reads().descriptions(), making);
+    return configApi().map(configs -> new RuleEditor(configs, trials, replays));
+  }
+
+  private ExplainService explainService() {
+    return new ExplainService(new RequestExplainSource(recorded()), ruleSource());
+  }
+
+  private LoadedRuleSource ruleSource() {
+    return new LoadedRuleSource(
+        ruleStatus(),
+        storages.consoleQueries(),
+        member.config(),
+        member.rules().storages().lateArrivals(),
+        member.rules().delays(),
+        member.sources(),
+        files);
+  }
+
+  private PipelineExplainSource recorded() {
+    return new PipelineExplainSource(
+        member.pipeline(),
+        member.onCall(),
+        member.config(),
+        history(),
+        budget.pool(MemoryUse.QUERIES));
+  }
+
+  private ScopedRuleStatus ruleStatus() {
+    return new ScopedRuleStatus(new MemberRuleStatus(member.rules(), reader));
+  }
+
+  private UserInterface.Ports shown(Inbox inbox, OutboxService outbox, MemberReplayFactory making) {
+    var versions = new LinkedHashMap<String, String>();
+    versions.put("Tocsin", Version.TOCSIN);
+    versions.put("Alertmanager API", Version.ALERTMANAGER);
+    versions.put("Prometheus API", Version.PROMETHEUS);
+    versions.put("Java", System.getProperty("java.version"));
+    return new UserInterface.Ports(
+        alerting(),
+        member.pipeline().shadow(),
+        cluster(),
+        () -> PeerProgress.of(member.mesh().inDetail()),
+        this::missingPeers,
+        ruleStatus(),
+        member.sources()::report,
+        new ReplayPage.Replaying(replays, making),
+        new RuleLinkQueries(storages.consoleQueries(), ruleStatus()),
+        explainService(),
+        acks(),
+        routing()::visibleRoot,
+        () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
+        outbox,
+        new MatcherParser(options.matchers(), "ui")::list,
+        new Build(
+            started,
+            versions,
+            reader::refused,
+            member.memory()::problems,
+            () -> OwnFilePrinter.print(member.config().current().ownText())),
+        new ScopedSilences(silences()),
+        console.notebooks(),
+        member.teams(),
+        this::teamNames,
+        problems(),
+        console.submissions());
+  }
+
+  /// A sentence for each member that is missing.
+  private List<String> missingPeers() {
+    var byAddress = new TreeMap<String, String>();
+    member
+        .mesh()
+        .absentPeers()
+        .forEach(peer ->
+            byAddress.put(
+                peer.address(),
+                peer.text() + (peer.hasLeft() ? " was stopped" : " does not respond")));
+    member
+        .mesh()
+        .reachability()
+        .unreachable()
+        .forEach(peer -> byAddress.put(peer.address(), peer.message()));
+    return List.copyOf(byAddress.values());
+  }
+
+  private VisibleProblems problems() {
+    return new VisibleProblems(member::problems, member::retire, routing());
+  }
+
+  private Optional<TeamPicker.Teams> teamNames() {
+    Scopes scopes = member.config().scopes();
+    var names = new TreeSet<>(scopes.teams().keySet());
+    member
+        .config()
+        .teams()
+        .inForce()
+        .documents()
+        .forEach(each -> each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
+    return names.isEmpty() && !scopes.enabled()
+        ? Optional.empty()
+        : Optional.of(new TeamPicker.Teams(scopes.label(), names));
+  }
+
+  private static Received received(Inbox.Entry entry) {
+    return new Received(entry.at(), entry.receiver(), entry.status(), entry.title(), entry.body());
+  }
 }

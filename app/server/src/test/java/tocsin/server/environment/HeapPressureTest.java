@@ -2,118 +2,117 @@ package tocsin.server.environment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-import java.time.Duration;
-
 final class HeapPressureTest {
-    private static final Duration MOMENT = Duration.ofMillis(10);
+  private static final Duration MOMENT = Duration.ofMillis(10);
 
-    private final Heap heap = new Heap();
-    private final HeapPressure room = new HeapPressure(heap, () -> heap.nanos);
+  private final Heap heap = new Heap();
+  private final HeapPressure room = new HeapPressure(heap, () -> heap.nanos);
 
-    private static final class Heap implements HeapPressure.Heap {
-        private long nanos;
-        private long lasting;
-        private long garbage;
-        private long live;
-        private int collections;
+  private static final class Heap implements HeapPressure.Heap {
+    private long nanos;
+    private long lasting;
+    private long garbage;
+    private long live;
+    private int collections;
 
-        @Override
-        public long size() {
-            return 1_000;
-        }
-
-        @Override
-        public long used() {
-            return lasting + garbage;
-        }
-
-        @Override
-        public long collected() {
-            collections++;
-            garbage = 0;
-            live = lasting;
-            return live;
-        }
-
-        @Override
-        public long live() {
-            return live;
-        }
+    @Override
+    public long size() {
+      return 1_000;
     }
 
-    private boolean isFullAfter(Duration pause) {
-        heap.nanos += pause.toNanos();
-        return room.getAsBoolean();
+    @Override
+    public long used() {
+      return lasting + garbage;
     }
 
-    @Test
-    void garbageIsCollectedBeforeAnythingIsRefused() {
-        heap.lasting = 500;
-        heap.garbage = 349;
-        assertThat(isFullAfter(MOMENT)).isFalse();
-        assertThat(heap.collections).isZero();
-        heap.garbage = 400;
-        assertThat(isFullAfter(MOMENT)).isFalse();
-        assertThat(heap.collections).isOne();
+    @Override
+    public long collected() {
+      collections++;
+      garbage = 0;
+      live = lasting;
+      return live;
     }
 
-    @Test
-    void nearTheThresholdCollectionsAreSpacedOut() {
-        heap.lasting = 800;
-        heap.garbage = 100;
-        assertThat(isFullAfter(MOMENT)).isFalse();
-        heap.garbage = 99;
-        assertThat(isFullAfter(MOMENT)).isFalse();
-        assertThat(heap.collections).isOne();
-        heap.lasting = 900;
-        assertThat(isFullAfter(MOMENT)).isTrue();
-        assertThat(heap.collections).isEqualTo(2);
+    @Override
+    public long live() {
+      return live;
     }
+  }
 
-    @Test
-    void aFullHeapIsRecheckedSoonAndThenOnceAMinute() {
-        heap.lasting = 900;
-        assertThat(isFullAfter(MOMENT)).isTrue();
-        for (int pause : new int[] {5, 10, 20, 40, 60, 60}) {
-            int before = heap.collections;
-            assertThat(isFullAfter(Duration.ofSeconds(pause).minusNanos(1))).isTrue();
-            assertThat(heap.collections).isEqualTo(before);
-            assertThat(isFullAfter(Duration.ofNanos(1))).isTrue();
-            assertThat(heap.collections).isEqualTo(before + 1);
-        }
-        heap.lasting = 200;
-        heap.garbage = 700;
-        assertThat(isFullAfter(Duration.ofMinutes(1))).isFalse();
+  private boolean isFullAfter(Duration pause) {
+    heap.nanos += pause.toNanos();
+    return room.getAsBoolean();
+  }
+
+  @Test
+  void garbageIsCollectedBeforeAnythingIsRefused() {
+    heap.lasting = 500;
+    heap.garbage = 349;
+    assertThat(isFullAfter(MOMENT)).isFalse();
+    assertThat(heap.collections).isZero();
+    heap.garbage = 400;
+    assertThat(isFullAfter(MOMENT)).isFalse();
+    assertThat(heap.collections).isOne();
+  }
+
+  @Test
+  void nearTheThresholdCollectionsAreSpacedOut() {
+    heap.lasting = 800;
+    heap.garbage = 100;
+    assertThat(isFullAfter(MOMENT)).isFalse();
+    heap.garbage = 99;
+    assertThat(isFullAfter(MOMENT)).isFalse();
+    assertThat(heap.collections).isOne();
+    heap.lasting = 900;
+    assertThat(isFullAfter(MOMENT)).isTrue();
+    assertThat(heap.collections).isEqualTo(2);
+  }
+
+  @Test
+  void aFullHeapIsRecheckedSoonAndThenOnceAMinute() {
+    heap.lasting = 900;
+    assertThat(isFullAfter(MOMENT)).isTrue();
+    for (int pause : new int[] {5, 10, 20, 40, 60, 60}) {
+      int before = heap.collections;
+      assertThat(isFullAfter(Duration.ofSeconds(pause).minusNanos(1))).isTrue();
+      assertThat(heap.collections).isEqualTo(before);
+      assertThat(isFullAfter(Duration.ofNanos(1))).isTrue();
+      assertThat(heap.collections).isEqualTo(before + 1);
     }
+    heap.lasting = 200;
+    heap.garbage = 700;
+    assertThat(isFullAfter(Duration.ofMinutes(1))).isFalse();
+  }
 
-    @Test
-    void aCollectionIsNotRepeatedToTrimTheHeap() {
-        var trimmer = new HeapTrimmer(heap, () -> heap.nanos);
-        heap.lasting = 100 << 20;
-        assertThat(isFullAfter(MOMENT)).isTrue();
+  @Test
+  void aCollectionIsNotRepeatedToTrimTheHeap() {
+    var trimmer = new HeapTrimmer(heap, () -> heap.nanos);
+    heap.lasting = 100 << 20;
+    assertThat(isFullAfter(MOMENT)).isTrue();
 
-        trimmer.run();
+    trimmer.run();
 
-        assertThat(heap.collections).isOne();
-    }
+    assertThat(heap.collections).isOne();
+  }
 
-    @Test
-    void thisProcessHasRoom() {
-        assertThat(HeapPressure.ofThisProcess().getAsBoolean()).isFalse();
-    }
+  @Test
+  void thisProcessHasRoom() {
+    assertThat(HeapPressure.ofThisProcess().getAsBoolean()).isFalse();
+  }
 
-    @Test
-    void garbageIsCollectedLongBeforeTheHeapIsFull() {
-        heap.lasting = 100 << 20;
-        var old = new HeapTrimmer(heap, () -> heap.nanos);
-        heap.garbage = 24 << 20;
-        old.run();
-        assertThat(heap.collections).isZero();
+  @Test
+  void garbageIsCollectedLongBeforeTheHeapIsFull() {
+    heap.lasting = 100 << 20;
+    var old = new HeapTrimmer(heap, () -> heap.nanos);
+    heap.garbage = 24 << 20;
+    old.run();
+    assertThat(heap.collections).isZero();
 
-        heap.garbage = 25 << 20;
-        old.run();
-        assertThat(heap.garbage).isZero();
-    }
+    heap.garbage = 25 << 20;
+    old.run();
+    assertThat(heap.garbage).isZero();
+  }
 }

@@ -1,7 +1,13 @@
 package tocsin.server.release;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.loop.EventLoop;
@@ -12,78 +18,69 @@ import tocsin.mesh.MeshTiming;
 import tocsin.replica.Codec;
 import tocsin.replica.MapSchema;
 
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-
 /// Recovers a replicated map from a data directory, as a member without peers does.
 final class StoredMap {
-    private StoredMap() {}
+  private StoredMap() {}
 
-    static <K, V> Map<K, V> read(
-            Path data, MapSchema<K, V> schema, DiskThread disk, EventLoop loop) {
-        LogStores logs = name -> DurableLog.open(data.resolve("state").resolve(name), disk);
-        try (var mesh =
-                new Mesh(
-                        new NoPeers("fixture", List.of()),
-                        logs,
-                        MeshTiming.defaults(),
-                        new PrometheusRegistry())) {
-            var entries = new HashMap<K, V>();
-            mesh.open(schema, loop).forEach(entries::put);
-            return entries;
-        }
+  static <K, V> Map<K, V> read(Path data, MapSchema<K, V> schema, DiskThread disk, EventLoop loop) {
+    LogStores logs = name -> DurableLog.open(data.resolve("state").resolve(name), disk);
+    try (var mesh =
+        new Mesh(
+            new NoPeers("fixture", List.of()),
+            logs,
+            MeshTiming.defaults(),
+            new PrometheusRegistry())) {
+      var entries = new HashMap<K, V>();
+      mesh.open(schema, loop).forEach(entries::put);
+      return entries;
+    }
+  }
+
+  /// The encoded values of a map by their keys, which are read as Latin-1.
+  static Map<String, byte[]> bytes(Path data, String map) throws IOException {
+    var entries = new HashMap<String, byte[]>();
+    Mesh.read(
+        data.resolve("state").resolve(map),
+        new Undecoded(map),
+        (key, value) -> entries.put(key, value.getBytes(StandardCharsets.ISO_8859_1)));
+    return entries;
+  }
+
+  private record Undecoded(String name) implements MapSchema<String, String>, Codec<String> {
+    @Override
+    public Codec<String> keys() {
+      return this;
     }
 
-    /// The encoded values of a map by their keys, which are read as Latin-1.
-    static Map<String, byte[]> bytes(Path data, String map) throws IOException {
-        var entries = new HashMap<String, byte[]>();
-        Mesh.read(
-                data.resolve("state").resolve(map),
-                new Undecoded(map),
-                (key, value) -> entries.put(key, value.getBytes(StandardCharsets.ISO_8859_1)));
-        return entries;
+    @Override
+    public Codec<String> values() {
+      return this;
     }
 
-    private record Undecoded(String name) implements MapSchema<String, String>, Codec<String> {
-        @Override
-        public Codec<String> keys() {
-            return this;
-        }
-
-        @Override
-        public Codec<String> values() {
-            return this;
-        }
-
-        @Override
-        public Instant expiresAt(String key, String value) {
-            return Instant.MAX;
-        }
-
-        @Override
-        public byte[] encode(String value) {
-            return value.getBytes(StandardCharsets.ISO_8859_1);
-        }
-
-        @Override
-        public String decode(byte[] bytes) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
-        }
+    @Override
+    public Instant expiresAt(String key, String value) {
+      return Instant.MAX;
     }
 
-    record NoPeers(String self, List<Peer> peers) implements Links {
-        @Override
-        public void watch(Runnable listener) {}
-
-        @Override
-        public void send(String to, byte[] frame) {}
-
-        @Override
-        public void receive(Receiver receiver) {}
+    @Override
+    public byte[] encode(String value) {
+      return value.getBytes(StandardCharsets.ISO_8859_1);
     }
+
+    @Override
+    public String decode(byte[] bytes) {
+      return new String(bytes, StandardCharsets.ISO_8859_1);
+    }
+  }
+
+  record NoPeers(String self, List<Peer> peers) implements Links {
+    @Override
+    public void watch(Runnable listener) {}
+
+    @Override
+    public void send(String to, byte[] frame) {}
+
+    @Override
+    public void receive(Receiver receiver) {}
+  }
 }

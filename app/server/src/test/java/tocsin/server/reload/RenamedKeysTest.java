@@ -1,15 +1,14 @@
 package tocsin.server.reload;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
 class RenamedKeysTest {
-    @Test
-    void onlyTheOldKeysChange() {
-        String file =
+  @Test
+  void onlyTheOldKeysChange() {
+    String file =
 """
 # 🔔 standard
 evaluation: {%s: 7}
@@ -19,16 +18,15 @@ outbox:
 storages:
   - query: {%s: accept}
 """;
-        byte[] old =
-                file.formatted("'catch_up_slots'", "standard", "partial_answers").getBytes(UTF_8);
-        assertThat(RenamedKeys.migrated(old))
-                .asString(UTF_8)
-                .isEqualTo(file.formatted("catch_up_iterations", "defaults", "partial_response"));
-    }
+    byte[] old = file.formatted("'catch_up_slots'", "standard", "partial_answers").getBytes(UTF_8);
+    assertThat(RenamedKeys.migrated(old))
+        .asString(UTF_8)
+        .isEqualTo(file.formatted("catch_up_iterations", "defaults", "partial_response"));
+  }
 
-    @Test
-    void aTemplateStaysAsItIs() {
-        byte[] template = "{{ define \"a\" }}: [{{ end }}".getBytes(UTF_8);
-        assertThat(RenamedKeys.migrated(template)).isSameAs(template);
-    }
+  @Test
+  void aTemplateStaysAsItIs() {
+    byte[] template = "{{ define \"a\" }}: [{{ end }}".getBytes(UTF_8);
+    assertThat(RenamedKeys.migrated(template)).isSameAs(template);
+  }
 }

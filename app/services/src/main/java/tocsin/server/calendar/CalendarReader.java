@@ -1,11 +1,5 @@
 package tocsin.server.calendar;
 
-import tocsin.labels.Quoting;
-import tocsin.oncall.CalendarEvent;
-import tocsin.oncall.CalendarSchema.Content;
-import tocsin.server.calendar.Component.Property;
-import tocsin.server.calendar.Rules.TooLargeException;
-
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,259 +20,252 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import tocsin.labels.Quoting;
+import tocsin.oncall.CalendarEvent;
+import tocsin.oncall.CalendarSchema.Content;
+import tocsin.server.calendar.Component.Property;
+import tocsin.server.calendar.Rules.TooLargeException;
 
 /// Expands an iCalendar file into the events that overlap a period.
 public final class CalendarReader {
-    private static final int MAX_EVENTS = 10_000;
+  private static final int MAX_EVENTS = 10_000;
 
-    /// Of all titles and attendees, so that the result fits a replicated entry.
-    private static final int MAX_TEXT = 1_000_000;
+  /// Of all titles and attendees, so that the result fits a replicated entry.
+  private static final int MAX_TEXT = 1_000_000;
 
-    private static final int MAX_TITLE = 200;
-    private static final int MAX_WARNINGS = 5;
-    private static final Pattern ABSENT = Pattern.compile("(?i)DECLINED|DELEGATED");
-    private static final Pattern DURATION =
-            Pattern.compile("\\+?P(?:(\\d{1,3})W)?(?:(\\d{1,4})D)?(T.+)?");
+  private static final int MAX_TITLE = 200;
+  private static final int MAX_WARNINGS = 5;
+  private static final Pattern ABSENT = Pattern.compile("(?i)DECLINED|DELEGATED");
+  private static final Pattern DURATION =
+      Pattern.compile("\\+?P(?:(\\d{1,3})W)?(?:(\\d{1,4})D)?(T.+)?");
 
-    private final ZoneId location;
-    private final Time.Zone local;
-    private final Instant from;
-    private final Instant until;
-    private final Rules rules;
-    private final Zones zones;
-    private final List<CalendarEvent> events = new ArrayList<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+  private final ZoneId location;
+  private final Time.Zone local;
+  private final Instant from;
+  private final Instant until;
+  private final Rules rules;
+  private final Zones zones;
+  private final List<CalendarEvent> events = new ArrayList<>();
+  private final Set<String> warnings = new LinkedHashSet<>();
 
-    /// By `UID`, the occurrences that other events replace.
-    private final Map<String, List<Time>> replaced = new HashMap<>();
+  /// By `UID`, the occurrences that other events replace.
+  private final Map<String, List<Time>> replaced = new HashMap<>();
 
-    private int text;
+  private int text;
 
-    private CalendarReader(List<Component> file, ZoneId location, Instant from, Instant until) {
-        this.location = location;
-        this.local = Zones.of(location);
-        this.from = from;
-        this.until = until;
-        this.rules = new Rules(location);
-        this.zones = new Zones(file, rules, until);
+  private CalendarReader(List<Component> file, ZoneId location, Instant from, Instant until) {
+    this.location = location;
+    this.local = Zones.of(location);
+    this.from = from;
+    this.until = until;
+    this.rules = new Rules(location);
+    this.zones = new Zones(file, rules, until);
+  }
+
+  /// Skips a bad event with a warning.
+  ///
+  /// @throws IOException if the file is broken, is too large or has no valid event
+  public static Content read(byte[] bytes, ZoneId location, Instant from, Instant until)
+      throws IOException {
+    List<Component> file = Component.parse(bytes);
+    try {
+      return new CalendarReader(file, location, from, until)
+          .read(file.stream().filter(each -> each.name().equals("VEVENT")).toList());
+    } catch (TooLargeException e) {
+      throw new IOException("the calendar is too large: " + e.getMessage(), e);
     }
+  }
 
-    /// Skips a bad event with a warning.
-    ///
-    /// @throws IOException if the file is broken, is too large or has no valid event
-    public static Content read(byte[] bytes, ZoneId location, Instant from, Instant until)
-            throws IOException {
-        List<Component> file = Component.parse(bytes);
-        try {
-            return new CalendarReader(file, location, from, until)
-                    .read(file.stream().filter(each -> each.name().equals("VEVENT")).toList());
-        } catch (TooLargeException e) {
-            throw new IOException("the calendar is too large: " + e.getMessage(), e);
-        }
+  private Content read(List<Component> all) throws IOException {
+    var newest = new HashMap<String, Long>();
+    all.forEach(event -> newest.merge(identity(event), sequence(event), Math::max));
+    List<Component> changesFirst =
+        all.stream()
+            .filter(event ->
+                event.text("UID").isEmpty()
+                    || sequence(event) == newest.getOrDefault(identity(event), 0L))
+            .sorted(Comparator.comparing(event -> event.find("RECURRENCE-ID").isEmpty()))
+            .toList();
+    int valid = 0;
+    for (Component event : changesFirst) {
+      try {
+        add(event);
+        valid++;
+      } catch (TooLargeException e) {
+        throw e;
+      } catch (RuntimeException e) {
+        // ical4j has no exception of its own for an invalid rule.
+        warnings.add(
+            "%s at %s was skipped: %s"
+                .formatted(
+                    Quoting.quote(shortened(event.text("SUMMARY"))),
+                    shortened(event.text("DTSTART")),
+                    shortened(String.valueOf(e.getMessage()))));
+      }
     }
+    if (valid == 0) {
+      throw new IOException(
+          all.isEmpty()
+              ? "the calendar has no events"
+              : "the calendar has no valid events: " + warnings.iterator().next());
+    }
+    events.sort(
+        Comparator.comparing(CalendarEvent::startsAt)
+            .thenComparing(CalendarEvent::endsAt)
+            .thenComparing(CalendarEvent::title));
+    return new Content(until, events, warnings.stream().limit(MAX_WARNINGS).toList());
+  }
 
-    private Content read(List<Component> all) throws IOException {
-        var newest = new HashMap<String, Long>();
-        all.forEach(event -> newest.merge(identity(event), sequence(event), Math::max));
-        List<Component> changesFirst =
-                all.stream()
-                        .filter(event ->
-                                event.text("UID").isEmpty()
-                                        || sequence(event)
-                                                == newest.getOrDefault(identity(event), 0L))
-                        .sorted(
-                                Comparator.comparing(
-                                        event -> event.find("RECURRENCE-ID").isEmpty()))
-                        .toList();
-        int valid = 0;
-        for (Component event : changesFirst) {
-            try {
-                add(event);
-                valid++;
-            } catch (TooLargeException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                // ical4j has no exception of its own for an invalid rule.
-                warnings.add(
-                        "%s at %s was skipped: %s"
-                                .formatted(
-                                        Quoting.quote(shortened(event.text("SUMMARY"))),
-                                        shortened(event.text("DTSTART")),
-                                        shortened(String.valueOf(e.getMessage()))));
+  /// Of two versions of an event, the one with the higher `SEQUENCE` counts.
+  private static String identity(Component event) {
+    return String.join(
+        "\n",
+        event.text("UID"),
+        event.text("RECURRENCE-ID"),
+        event.find("RRULE").isPresent() || event.find("RECURRENCE-ID").isPresent()
+            ? ""
+            : event.text("DTSTART"));
+  }
+
+  private static long sequence(Component event) {
+    String number = event.text("SEQUENCE");
+    return number.matches("\\d{1,18}") ? Long.parseLong(number) : 0;
+  }
+
+  private void add(Component event) {
+    Optional<Property> changes = event.find("RECURRENCE-ID");
+    if (event.find("EXRULE").isPresent()
+        || changes.filter(id -> !id.parameter("RANGE").isEmpty()).isPresent()) {
+      throw new IllegalArgumentException("EXRULE and RANGE are not supported");
+    }
+    if (!event.text("STATUS").equalsIgnoreCase("CANCELLED")) {
+      addOccurrences(event, changes.isEmpty());
+    }
+    changes.ifPresent(id ->
+        replaced
+            .computeIfAbsent(event.text("UID"), _ -> new ArrayList<>())
+            .addAll(times(id, local)));
+  }
+
+  private void addOccurrences(Component event, boolean isSeries) {
+    Time start =
+        times(
+                event
+                    .find("DTSTART")
+                    .orElseThrow(() -> new IllegalArgumentException("it has no start")),
+                local)
+            .getFirst();
+    Function<Time, Instant> endOf = end(event, start);
+    Duration length = Duration.between(start.instant(), endOf.apply(start));
+    if (length.isNegative()) {
+      throw new IllegalArgumentException("it ends before it starts");
+    }
+    var starts = new TreeMap<Instant, Time>(Map.of(start.instant(), start));
+    if (isSeries) {
+      for (Property rule : event.all("RRULE")) {
+        rules
+            .expand(rule.value(), start, from.minus(length).minus(Duration.ofDays(1)), until)
+            .stream()
+            .map(start::at)
+            .forEach(each -> starts.put(each.instant(), each));
+      }
+      times(event, "RDATE", start).forEach(each -> starts.put(each.instant(), each));
+      var days = new HashSet<LocalDate>();
+      Stream.concat(
+              times(event, "EXDATE", start),
+              replaced.getOrDefault(event.text("UID"), List.of()).stream())
+          .forEach(each -> {
+            if (start.isDate() || each.isDate()) {
+              days.add(each.day(location));
+            } else {
+              starts.remove(each.instant());
             }
-        }
-        if (valid == 0) {
-            throw new IOException(
-                    all.isEmpty()
-                            ? "the calendar has no events"
-                            : "the calendar has no valid events: " + warnings.iterator().next());
-        }
-        events.sort(
-                Comparator.comparing(CalendarEvent::startsAt)
-                        .thenComparing(CalendarEvent::endsAt)
-                        .thenComparing(CalendarEvent::title));
-        return new Content(until, events, warnings.stream().limit(MAX_WARNINGS).toList());
+          });
+      starts.values().removeIf(each -> days.contains(each.wall().toLocalDate()));
     }
-
-    /// Of two versions of an event, the one with the higher `SEQUENCE` counts.
-    private static String identity(Component event) {
-        return String.join(
-                "\n",
-                event.text("UID"),
-                event.text("RECURRENCE-ID"),
-                event.find("RRULE").isPresent() || event.find("RECURRENCE-ID").isPresent()
-                        ? ""
-                        : event.text("DTSTART"));
-    }
-
-    private static long sequence(Component event) {
-        String number = event.text("SEQUENCE");
-        return number.matches("\\d{1,18}") ? Long.parseLong(number) : 0;
-    }
-
-    private void add(Component event) {
-        Optional<Property> changes = event.find("RECURRENCE-ID");
-        if (event.find("EXRULE").isPresent()
-                || changes.filter(id -> !id.parameter("RANGE").isEmpty()).isPresent()) {
-            throw new IllegalArgumentException("EXRULE and RANGE are not supported");
-        }
-        if (!event.text("STATUS").equalsIgnoreCase("CANCELLED")) {
-            addOccurrences(event, changes.isEmpty());
-        }
-        changes.ifPresent(id ->
-                replaced.computeIfAbsent(event.text("UID"), _ -> new ArrayList<>())
-                        .addAll(times(id, local)));
-    }
-
-    private void addOccurrences(Component event, boolean isSeries) {
-        Time start =
-                times(
-                                event.find("DTSTART")
-                                        .orElseThrow(() ->
-                                                new IllegalArgumentException("it has no start")),
-                                local)
-                        .getFirst();
-        Function<Time, Instant> endOf = end(event, start);
-        Duration length = Duration.between(start.instant(), endOf.apply(start));
-        if (length.isNegative()) {
-            throw new IllegalArgumentException("it ends before it starts");
-        }
-        var starts = new TreeMap<Instant, Time>(Map.of(start.instant(), start));
-        if (isSeries) {
-            for (Property rule : event.all("RRULE")) {
-                rules
-                        .expand(
-                                rule.value(),
-                                start,
-                                from.minus(length).minus(Duration.ofDays(1)),
-                                until)
-                        .stream()
-                        .map(start::at)
-                        .forEach(each -> starts.put(each.instant(), each));
+    String title = shortened(event.text("SUMMARY"));
+    List<String> attendees =
+        event.all("ATTENDEE").stream()
+            .filter(each -> !ABSENT.matcher(each.parameter("PARTSTAT")).matches())
+            .flatMap(each ->
+                Stream.of(each.value().replaceFirst("(?i)^mailto:", ""), each.parameter("CN")))
+            .filter(each -> !each.isEmpty())
+            .distinct()
+            .toList();
+    starts
+        .headMap(until)
+        .forEach((at, each) -> {
+          Instant end = endOf.apply(each);
+          if (end.isAfter(from) && end.isAfter(at)) {
+            events.add(new CalendarEvent(at, end, title, attendees));
+            text += title.length() + attendees.stream().mapToInt(String::length).sum();
+            if (events.size() > MAX_EVENTS || text > MAX_TEXT) {
+              throw new TooLargeException(
+                  "it has more than %d occurrences, or %d characters of titles and attendees"
+                      .formatted(MAX_EVENTS, MAX_TEXT));
             }
-            times(event, "RDATE", start).forEach(each -> starts.put(each.instant(), each));
-            var days = new HashSet<LocalDate>();
-            Stream.concat(
-                            times(event, "EXDATE", start),
-                            replaced.getOrDefault(event.text("UID"), List.of()).stream())
-                    .forEach(each -> {
-                        if (start.isDate() || each.isDate()) {
-                            days.add(each.day(location));
-                        } else {
-                            starts.remove(each.instant());
-                        }
-                    });
-            starts.values().removeIf(each -> days.contains(each.wall().toLocalDate()));
-        }
-        String title = shortened(event.text("SUMMARY"));
-        List<String> attendees =
-                event.all("ATTENDEE").stream()
-                        .filter(each -> !ABSENT.matcher(each.parameter("PARTSTAT")).matches())
-                        .flatMap(each ->
-                                Stream.of(
-                                        each.value().replaceFirst("(?i)^mailto:", ""),
-                                        each.parameter("CN")))
-                        .filter(each -> !each.isEmpty())
-                        .distinct()
-                        .toList();
-        starts.headMap(until)
-                .forEach((at, each) -> {
-                    Instant end = endOf.apply(each);
-                    if (end.isAfter(from) && end.isAfter(at)) {
-                        events.add(new CalendarEvent(at, end, title, attendees));
-                        text += title.length() + attendees.stream().mapToInt(String::length).sum();
-                        if (events.size() > MAX_EVENTS || text > MAX_TEXT) {
-                            throw new TooLargeException(
-                                    "it has more than %d occurrences, or %d characters of titles and attendees"
-                                            .formatted(MAX_EVENTS, MAX_TEXT));
-                        }
-                    }
-                });
-    }
+          }
+        });
+  }
 
-    /// The end of each occurrence. It keeps its wall time, so that weekly shifts still meet when
-    /// the clocks change.
-    private Function<Time, Instant> end(Component event, Time start) {
-        Optional<Time> written =
-                event.find("DTEND").map(end -> times(end, start.zone()).getFirst());
-        if (written.isPresent()) {
-            Time end = written.get();
-            // Some programs end an event of one day on that day.
-            if (!start.isDate() || !end.wall().equals(start.wall())) {
-                return each ->
-                        end.at(end.wall().plus(Duration.between(start.wall(), each.wall())))
-                                .instant();
-            }
-        }
-        Matcher duration =
-                DURATION.matcher(
-                        event.find("DURATION")
-                                .map(Property::value)
-                                .orElse(start.isDate() ? "P1D" : "P0D"));
-        if (!duration.matches()) {
-            throw new IllegalArgumentException("it has an invalid duration");
-        }
-        long days =
-                7 * Long.parseLong(Objects.requireNonNullElse(duration.group(1), "0"))
-                        + Long.parseLong(Objects.requireNonNullElse(duration.group(2), "0"));
-        Duration exact = Duration.parse("P" + Objects.requireNonNullElse(duration.group(3), "T0S"));
-        return each -> each.at(each.wall().plusDays(days)).instant().plus(exact);
+  /// The end of each occurrence. It keeps its wall time, so that weekly shifts still meet when the
+  /// clocks change.
+  private Function<Time, Instant> end(Component event, Time start) {
+    Optional<Time> written = event.find("DTEND").map(end -> times(end, start.zone()).getFirst());
+    if (written.isPresent()) {
+      Time end = written.get();
+      // Some programs end an event of one day on that day.
+      if (!start.isDate() || !end.wall().equals(start.wall())) {
+        return each ->
+            end.at(end.wall().plus(Duration.between(start.wall(), each.wall()))).instant();
+      }
     }
+    Matcher duration =
+        DURATION.matcher(
+            event.find("DURATION").map(Property::value).orElse(start.isDate() ? "P1D" : "P0D"));
+    if (!duration.matches()) {
+      throw new IllegalArgumentException("it has an invalid duration");
+    }
+    long days =
+        7 * Long.parseLong(Objects.requireNonNullElse(duration.group(1), "0"))
+            + Long.parseLong(Objects.requireNonNullElse(duration.group(2), "0"));
+    Duration exact = Duration.parse("P" + Objects.requireNonNullElse(duration.group(3), "T0S"));
+    return each -> each.at(each.wall().plusDays(days)).instant().plus(exact);
+  }
 
-    private Stream<Time> times(Component event, String key, Time start) {
-        return event.all(key).stream()
-                .filter(each -> !each.value().isEmpty())
-                .flatMap(each -> times(each, start.zone()).stream());
-    }
+  private Stream<Time> times(Component event, String key, Time start) {
+    return event.all(key).stream()
+        .filter(each -> !each.value().isEmpty())
+        .flatMap(each -> times(each, start.zone()).stream());
+  }
 
-    private List<Time> times(Property property, Time.Zone floating) {
-        String name = property.parameter("TZID");
-        return Stream.of(property.value().split(",", -1))
-                .map(value ->
-                        Time.parse(
-                                value,
-                                !value.contains("T")
-                                        ? local
-                                        : name.isEmpty() || value.endsWith("Z")
-                                                ? floating
-                                                : zone(name)))
-                .toList();
-    }
+  private List<Time> times(Property property, Time.Zone floating) {
+    String name = property.parameter("TZID");
+    return Stream.of(property.value().split(",", -1))
+        .map(value ->
+            Time.parse(
+                value,
+                !value.contains("T")
+                    ? local
+                    : name.isEmpty() || value.endsWith("Z") ? floating : zone(name)))
+        .toList();
+  }
 
-    private Time.Zone zone(String name) {
-        return zones.find(name)
-                .orElseGet(() -> {
-                    warnings.add(
-                            "the zone %s is not defined, so %s is used"
-                                    .formatted(Quoting.quote(shortened(name)), location));
-                    return local;
-                });
-    }
+  private Time.Zone zone(String name) {
+    return zones
+        .find(name)
+        .orElseGet(() -> {
+          warnings.add(
+              "the zone %s is not defined, so %s is used"
+                  .formatted(Quoting.quote(shortened(name)), location));
+          return local;
+        });
+  }
 
-    private static String shortened(String text) {
-        return text.codePoints()
-                .limit(MAX_TITLE)
-                .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
-                .toString();
-    }
+  private static String shortened(String text) {
+    return text.codePoints()
+        .limit(MAX_TITLE)
+        .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+        .toString();
+  }
 }

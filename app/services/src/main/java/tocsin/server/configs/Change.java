@@ -12,16 +12,16 @@ import java.util.Optional;
 /// @param author empty without authentication
 /// @param content empty for a deletion
 public record Change(
-        String id,
-        long sequence,
-        String replaces,
-        String author,
-        Instant at,
-        Optional<Content> content) {
-    /// An allowance for all but the content.
-    private static final long OVERHEAD_BYTES = 512;
+    String id,
+    long sequence,
+    String replaces,
+    String author,
+    Instant at,
+    Optional<Content> content) {
+  /// An allowance for all but the content.
+  private static final long OVERHEAD_BYTES = 512;
 
-    long bytes() {
-        return OVERHEAD_BYTES + content.map(Content::bytes).orElse(0);
-    }
+  long bytes() {
+    return OVERHEAD_BYTES + content.map(Content::bytes).orElse(0);
+  }
 }

@@ -2,13 +2,6 @@ package tocsin.server.explain;
 
 import static tocsin.pipeline.DeliveryStatus.asClause;
 
-import tocsin.labels.Labels;
-import tocsin.reason.Reason;
-import tocsin.server.explain.path.PathLine;
-import tocsin.server.explain.path.PathLine.Weight;
-import tocsin.server.explain.path.ShortForms;
-import tocsin.server.explain.path.Stage;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,6 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.labels.Labels;
+import tocsin.reason.Reason;
+import tocsin.server.explain.path.PathLine;
+import tocsin.server.explain.path.PathLine.Weight;
+import tocsin.server.explain.path.ShortForms;
+import tocsin.server.explain.path.Stage;
 
 /// The answer to "why was I (not) paged?".
 ///
@@ -31,284 +30,257 @@ import java.util.stream.Stream;
 /// @param suggestions similar alert names, if nothing matches
 /// @param ofReceiver the verdict, if the question was about a receiver
 public record ExplainReport(
-        Instant at,
-        List<RuleReport> rules,
-        List<AlertReport> alerts,
-        int dropped,
-        Optional<Cause> unlisted,
-        Optional<Cause> heartbeat,
-        boolean more,
-        List<Cause> notes,
-        List<String> warnings,
-        List<String> suggestions,
-        Optional<Cause> ofReceiver) {
-    /// How long an alert that has ended is part of its rule's verdict.
-    private static final Duration RECENT_ALERT = Duration.ofHours(1);
+    Instant at,
+    List<RuleReport> rules,
+    List<AlertReport> alerts,
+    int dropped,
+    Optional<Cause> unlisted,
+    Optional<Cause> heartbeat,
+    boolean more,
+    List<Cause> notes,
+    List<String> warnings,
+    List<String> suggestions,
+    Optional<Cause> ofReceiver) {
+  /// How long an alert that has ended is part of its rule's verdict.
+  private static final Duration RECENT_ALERT = Duration.ofHours(1);
 
-    /// The answer to a question about alerts.
-    public ExplainReport(
-            Instant at,
-            List<RuleReport> rules,
-            List<AlertReport> alerts,
-            int dropped,
-            Optional<Cause> unlisted,
-            Optional<Cause> heartbeat,
-            boolean more,
-            List<Cause> notes,
-            List<String> warnings,
-            List<String> suggestions) {
-        this(
-                at,
-                rules,
-                alerts,
-                dropped,
-                unlisted,
-                heartbeat,
-                more,
-                notes,
-                warnings,
-                suggestions,
-                Optional.empty());
-    }
+  /// The answer to a question about alerts.
+  public ExplainReport(
+      Instant at,
+      List<RuleReport> rules,
+      List<AlertReport> alerts,
+      int dropped,
+      Optional<Cause> unlisted,
+      Optional<Cause> heartbeat,
+      boolean more,
+      List<Cause> notes,
+      List<String> warnings,
+      List<String> suggestions) {
+    this(
+        at,
+        rules,
+        alerts,
+        dropped,
+        unlisted,
+        heartbeat,
+        more,
+        notes,
+        warnings,
+        suggestions,
+        Optional.empty());
+  }
 
-    public boolean isEmpty() {
-        return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty() && heartbeat.isEmpty();
-    }
+  public boolean isEmpty() {
+    return rules.isEmpty() && alerts.isEmpty() && unlisted.isEmpty() && heartbeat.isEmpty();
+  }
 
-    /// One sentence about the active alerts if there are any, else about the rule, else about the
-    /// alerts that have ended.
-    public String verdict() {
-        return cause().text();
-    }
+  /// One sentence about the active alerts if there are any, else about the rule, else about the
+  /// alerts that have ended.
+  public String verdict() {
+    return cause().text();
+  }
 
-    /// The verdict on one of its alerts, which includes what its rule adds if it is the only one.
-    public String verdictOf(AlertReport alert) {
-        return dropped == 0 && inVerdict().equals(List.of(alert)) ? verdict() : alert.verdict();
-    }
+  /// The verdict on one of its alerts, which includes what its rule adds if it is the only one.
+  public String verdictOf(AlertReport alert) {
+    return dropped == 0 && inVerdict().equals(List.of(alert)) ? verdict() : alert.verdict();
+  }
 
-    /// The alerts, where those with the same answer are together. The active come first, and among
-    /// them those that were not sent.
-    public List<List<AlertReport>> stories() {
-        return List.copyOf(
-                alerts.stream()
-                        .sorted(
-                                Comparator.comparing((AlertReport each) -> !each.isActive(at))
-                                        .thenComparing(each -> each.reason() == Reason.SENT)
-                                        .thenComparing(AlertReport::weight))
-                        .collect(
-                                Collectors.groupingBy(
-                                        AlertReport::story,
-                                        LinkedHashMap::new,
-                                        Collectors.toList()))
-                        .values());
-    }
+  /// The alerts, where those with the same answer are together. The active come first, and among
+  /// them those that were not sent.
+  public List<List<AlertReport>> stories() {
+    return List.copyOf(
+        alerts.stream()
+            .sorted(
+                Comparator.comparing((AlertReport each) -> !each.isActive(at))
+                    .thenComparing(each -> each.reason() == Reason.SENT)
+                    .thenComparing(AlertReport::weight))
+            .collect(
+                Collectors.groupingBy(AlertReport::story, LinkedHashMap::new, Collectors.toList()))
+            .values());
+  }
 
-    /// The reason that the verdict gives first.
-    public Reason reason() {
-        return cause().reason();
-    }
+  /// The reason that the verdict gives first.
+  public Reason reason() {
+    return cause().reason();
+  }
 
-    /// How many of the alerts in the verdict have each reason, most frequent first.
-    public List<Map.Entry<Reason, Long>> outcomes() {
-        return count(counted());
-    }
+  /// How many of the alerts in the verdict have each reason, most frequent first.
+  public List<Map.Entry<Reason, Long>> outcomes() {
+    return count(counted());
+  }
 
-    private List<AlertReport> inVerdict() {
-        List<AlertReport> active = alerts.stream().filter(alert -> alert.isActive(at)).toList();
-        return active.isEmpty() && rules.isEmpty() ? alerts : active;
-    }
+  private List<AlertReport> inVerdict() {
+    List<AlertReport> active = alerts.stream().filter(alert -> alert.isActive(at)).toList();
+    return active.isEmpty() && rules.isEmpty() ? alerts : active;
+  }
 
-    private List<Cause> counted() {
-        return Stream.concat(
-                        inVerdict().stream().map(AlertReport::cause),
-                        Collections.nCopies(dropped, RuleDiagnosis.dropped()).stream())
-                .toList();
-    }
+  private List<Cause> counted() {
+    return Stream.concat(
+            inVerdict().stream().map(AlertReport::cause),
+            Collections.nCopies(dropped, RuleDiagnosis.dropped()).stream())
+        .toList();
+  }
 
-    /// A count of alerts, or the state of their rule, must not hide the sequence that they form.
-    private Cause cause() {
-        if (ofReceiver.isPresent()) {
-            return ofReceiver.get();
-        }
-        Cause outcome = outcome();
-        Optional<String> sequence = sequence();
-        return sequence.isEmpty() || outcome.text().contains(sequence.get())
-                ? outcome
-                : outcome.and(sequence.get());
+  /// A count of alerts, or the state of their rule, must not hide the sequence that they form.
+  private Cause cause() {
+    if (ofReceiver.isPresent()) {
+      return ofReceiver.get();
     }
+    Cause outcome = outcome();
+    Optional<String> sequence = sequence();
+    return sequence.isEmpty() || outcome.text().contains(sequence.get())
+        ? outcome
+        : outcome.and(sequence.get());
+  }
 
-    private Optional<String> sequence() {
-        return alerts.stream()
-                .filter(alert -> alert.changedWithin(RECENT_ALERT, at))
-                .flatMap(alert -> alert.sequence().stream())
-                .findFirst();
-    }
+  private Optional<String> sequence() {
+    return alerts.stream()
+        .filter(alert -> alert.changedWithin(RECENT_ALERT, at))
+        .flatMap(alert -> alert.sequence().stream())
+        .findFirst();
+  }
 
-    /// A copy that answers a question about a receiver.
-    ExplainReport answering(Cause answer) {
-        return new ExplainReport(
-                at,
-                rules,
-                alerts,
-                dropped,
-                unlisted,
-                heartbeat,
-                more,
-                notes,
-                warnings,
-                suggestions,
-                Optional.of(answer));
-    }
+  /// A copy that answers a question about a receiver.
+  ExplainReport answering(Cause answer) {
+    return new ExplainReport(
+        at,
+        rules,
+        alerts,
+        dropped,
+        unlisted,
+        heartbeat,
+        more,
+        notes,
+        warnings,
+        suggestions,
+        Optional.of(answer));
+  }
 
-    /// A copy whose verdict is on the alerts of one name.
-    ExplainReport about(String alertName) {
-        List<AlertReport> named =
-                alerts.stream()
-                        .filter(alert -> alert.labels().get(Labels.ALERT_NAME).equals(alertName))
-                        .toList();
-        return new ExplainReport(
-                at, rules, named, dropped, unlisted, heartbeat, more, notes, warnings, suggestions);
-    }
+  /// A copy whose verdict is on the alerts of one name.
+  ExplainReport about(String alertName) {
+    List<AlertReport> named =
+        alerts.stream()
+            .filter(alert -> alert.labels().get(Labels.ALERT_NAME).equals(alertName))
+            .toList();
+    return new ExplainReport(
+        at, rules, named, dropped, unlisted, heartbeat, more, notes, warnings, suggestions);
+  }
 
-    private Cause outcome() {
-        List<Cause> counted = counted();
-        if (counted.size() > dropped) {
-            return summarize(counted);
-        }
-        Optional<RuleReport> rule =
-                rules.stream()
-                        .min(
-                                Comparator.comparing(RuleReport::isFormer)
-                                        .thenComparing(RuleReport::state));
-        if (unlisted.isPresent()
-                && rule.filter(found -> found.reason() != Reason.FIRING).isEmpty()) {
-            return new Cause(
-                    unlisted.get().reason(),
-                    "Probably rejected: " + asClause(unlisted.get().text()));
-        }
-        return rule.map(found -> withLead(ofRule(found), found))
-                .or(() -> heartbeat)
-                .orElseGet(() ->
-                        new Cause(
-                                Reason.UNKNOWN,
-                                "No matching alert or rule found"
-                                        + (suggestions.isEmpty()
-                                                ? ""
-                                                : ". Did you mean "
-                                                        + String.join(" or ", suggestions)
-                                                        + "?")));
+  private Cause outcome() {
+    List<Cause> counted = counted();
+    if (counted.size() > dropped) {
+      return summarize(counted);
     }
+    Optional<RuleReport> rule =
+        rules.stream()
+            .min(Comparator.comparing(RuleReport::isFormer).thenComparing(RuleReport::state));
+    if (unlisted.isPresent() && rule.filter(found -> found.reason() != Reason.FIRING).isEmpty()) {
+      return new Cause(
+          unlisted.get().reason(), "Probably rejected: " + asClause(unlisted.get().text()));
+    }
+    return rule.map(found -> withLead(ofRule(found), found))
+        .or(() -> heartbeat)
+        .orElseGet(() ->
+            new Cause(
+                Reason.UNKNOWN,
+                "No matching alert or rule found"
+                    + (suggestions.isEmpty()
+                        ? ""
+                        : ". Did you mean " + String.join(" or ", suggestions) + "?")));
+  }
 
-    private static Cause withLead(Cause cause, RuleReport rule) {
-        return rule.path().stream()
-                .filter(PathLine::leads)
-                .map(found -> asClause(found.text()))
-                .filter(text -> !cause.text().contains(text))
-                .findFirst()
-                .map(cause::and)
-                .orElse(cause);
-    }
+  private static Cause withLead(Cause cause, RuleReport rule) {
+    return rule.path().stream()
+        .filter(PathLine::leads)
+        .map(found -> asClause(found.text()))
+        .filter(text -> !cause.text().contains(text))
+        .findFirst()
+        .map(cause::and)
+        .orElse(cause);
+  }
 
-    private Cause ofRule(RuleReport rule) {
-        var own = new Cause(rule.reason(), rule.verdict());
-        if (rule.reason() == Reason.FIRING) {
-            return new Cause(
-                    rule.reason(),
-                    rule.verdict() + ", but no matching alert reached Tocsin's own routing");
-        }
-        return alerts.stream()
-                .findFirst()
-                .filter(last -> last.changedWithin(RECENT_ALERT, at))
-                .flatMap(last ->
-                        last.reason() == Reason.SENT
-                                ? Optional.of(afterSent(own, last))
-                                : Optional.of(last.cause().and("now " + asClause(rule.verdict())))
-                                        .filter(_ -> rule.reason() == Reason.CONDITION_FALSE))
-                .orElse(own);
+  private Cause ofRule(RuleReport rule) {
+    var own = new Cause(rule.reason(), rule.verdict());
+    if (rule.reason() == Reason.FIRING) {
+      return new Cause(
+          rule.reason(), rule.verdict() + ", but no matching alert reached Tocsin's own routing");
     }
+    return alerts.stream()
+        .findFirst()
+        .filter(last -> last.changedWithin(RECENT_ALERT, at))
+        .flatMap(last ->
+            last.reason() == Reason.SENT
+                ? Optional.of(afterSent(own, last))
+                : Optional.of(last.cause().and("now " + asClause(rule.verdict())))
+                    .filter(_ -> rule.reason() == Reason.CONDITION_FALSE))
+        .orElse(own);
+  }
 
-    /// That the condition is false again says less than what became of the notifications.
-    private static Cause afterSent(Cause rule, AlertReport last) {
-        return rule.reason() == Reason.CONDITION_FALSE
-                        && last.weight().compareTo(Weight.DECISIVE) <= 0
-                ? new Cause(rule.reason(), last.verdict())
-                : rule.and("its last alert was " + asClause(last.outcome()));
-    }
+  /// That the condition is false again says less than what became of the notifications.
+  private static Cause afterSent(Cause rule, AlertReport last) {
+    return rule.reason() == Reason.CONDITION_FALSE && last.weight().compareTo(Weight.DECISIVE) <= 0
+        ? new Cause(rule.reason(), last.verdict())
+        : rule.and("its last alert was " + asClause(last.outcome()));
+  }
 
-    private Cause summarize(List<Cause> causes) {
-        if (causes.size() == 1) {
-            AlertReport only = inVerdict().getFirst();
-            return rules.stream()
-                    .flatMap(rule -> rule.path().stream())
-                    .filter(PathLine::leads)
-                    .findFirst()
-                    .map(found -> only.cause().and(asClause(found.text())))
-                    .orElseGet(() -> new Cause(only.reason(), only.verdict()));
-        }
-        List<Map.Entry<Reason, Long>> counts = count(causes);
-        String all = causes.size() + (more ? " listed alerts" : " alerts");
-        if (counts.size() == 1) {
-            AlertReport first =
-                    inVerdict().stream()
-                            .min(Comparator.comparing(AlertReport::weight))
-                            .orElseThrow();
-            boolean isOneStory =
-                    inVerdict().stream().map(AlertReport::story).distinct().count() == 1;
-            return new Cause(
-                    first.reason(),
-                    isOneStory
-                            ? "%s (all %s)%s".formatted(first.outcome(), all, first.clauses())
-                            : "All %s %s; %s: %s"
-                                    .formatted(
-                                            all,
-                                            first.reason().summary(),
-                                            distinguished(first),
-                                            asClause(first.verdict())));
-        }
-        List<String> parts =
-                counts.stream()
-                        .map(each -> each.getValue() + " " + each.getKey().summary())
-                        .toList();
-        Cause example =
-                causes.stream()
-                        .filter(each -> each.reason() != Reason.SENT)
-                        .findFirst()
-                        .orElseThrow();
-        String tally =
-                "%s: %s and %s"
-                        .formatted(
-                                all,
-                                String.join(", ", parts.subList(0, parts.size() - 1)),
-                                parts.getLast());
-        // The sequence says more than the timer that the newest alert waited for.
-        boolean isExplained =
-                sequence().isPresent() && Verdicts.stage(example.reason()) == Stage.GROUP;
-        return new Cause(
-                example.reason(),
-                isExplained ? tally : tally + " (" + asClause(example.text()) + ")");
+  private Cause summarize(List<Cause> causes) {
+    if (causes.size() == 1) {
+      AlertReport only = inVerdict().getFirst();
+      return rules.stream()
+          .flatMap(rule -> rule.path().stream())
+          .filter(PathLine::leads)
+          .findFirst()
+          .map(found -> only.cause().and(asClause(found.text())))
+          .orElseGet(() -> new Cause(only.reason(), only.verdict()));
     }
+    List<Map.Entry<Reason, Long>> counts = count(causes);
+    String all = causes.size() + (more ? " listed alerts" : " alerts");
+    if (counts.size() == 1) {
+      AlertReport first =
+          inVerdict().stream().min(Comparator.comparing(AlertReport::weight)).orElseThrow();
+      boolean isOneStory = inVerdict().stream().map(AlertReport::story).distinct().count() == 1;
+      return new Cause(
+          first.reason(),
+          isOneStory
+              ? "%s (all %s)%s".formatted(first.outcome(), all, first.clauses())
+              : "All %s %s; %s: %s"
+                  .formatted(
+                      all,
+                      first.reason().summary(),
+                      distinguished(first),
+                      asClause(first.verdict())));
+    }
+    List<String> parts =
+        counts.stream().map(each -> each.getValue() + " " + each.getKey().summary()).toList();
+    Cause example =
+        causes.stream().filter(each -> each.reason() != Reason.SENT).findFirst().orElseThrow();
+    String tally =
+        "%s: %s and %s"
+            .formatted(all, String.join(", ", parts.subList(0, parts.size() - 1)), parts.getLast());
+    // The sequence says more than the timer that the newest alert waited for.
+    boolean isExplained = sequence().isPresent() && Verdicts.stage(example.reason()) == Stage.GROUP;
+    return new Cause(
+        example.reason(), isExplained ? tally : tally + " (" + asClause(example.text()) + ")");
+  }
 
-    /// An alert's labels without those that all have in common.
-    private String distinguished(AlertReport alert) {
-        List<String> names =
-                inVerdict().stream()
-                        .flatMap(other ->
-                                ShortForms.differing(alert.labels(), other.labels()).stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
-        return ShortForms.alert(alert.labels().retain(names).with(Labels.ALERT_NAME, alert.name()));
-    }
+  /// An alert's labels without those that all have in common.
+  private String distinguished(AlertReport alert) {
+    List<String> names =
+        inVerdict().stream()
+            .flatMap(other -> ShortForms.differing(alert.labels(), other.labels()).stream())
+            .distinct()
+            .sorted()
+            .toList();
+    return ShortForms.alert(alert.labels().retain(names).with(Labels.ALERT_NAME, alert.name()));
+  }
 
-    private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {
-        return causes.stream()
-                .collect(Collectors.groupingBy(Cause::reason, Collectors.counting()))
-                .entrySet()
-                .stream()
-                .sorted(
-                        Map.Entry.<Reason, Long>comparingByValue()
-                                .reversed()
-                                .thenComparing(Map.Entry::getKey))
-                .toList();
-    }
+  private static List<Map.Entry<Reason, Long>> count(List<Cause> causes) {
+    return causes.stream()
+        .collect(Collectors.groupingBy(Cause::reason, Collectors.counting()))
+        .entrySet()
+        .stream()
+        .sorted(
+            Map.Entry.<Reason, Long>comparingByValue().reversed().thenComparing(Map.Entry::getKey))
+        .toList();
+  }
 }

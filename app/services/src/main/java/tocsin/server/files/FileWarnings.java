@@ -1,7 +1,13 @@
 package tocsin.server.files;
 
 import com.google.common.collect.Sets;
-
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tocsin.config.settings.Scopes;
 import tocsin.config.settings.ShadowRules;
 import tocsin.config.settings.Storages;
@@ -14,154 +20,139 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-
 /// The warnings about a configuration that has loaded. `check-config` prints them, and a member
 /// logs and lists them. The errors, which prevent a load, are those of [ServerFiles#read].
 public final class FileWarnings {
-    private final ServerFiles files;
-    private final List<RuleGroupSpec> groups;
-    private final List<Warning> warnings = new ArrayList<>();
+  private final ServerFiles files;
+  private final List<RuleGroupSpec> groups;
+  private final List<Warning> warnings = new ArrayList<>();
 
-    /// A setting that does not do what it seems to.
-    ///
-    /// @param team the one whose configuration has it
-    public record Warning(String text, Optional<Scope> team) {
-        /// One about the server's own settings.
-        public Warning(String text) {
-            this(text, Optional.empty());
-        }
+  /// A setting that does not do what it seems to.
+  ///
+  /// @param team the one whose configuration has it
+  public record Warning(String text, Optional<Scope> team) {
+    /// One about the server's own settings.
+    public Warning(String text) {
+      this(text, Optional.empty());
     }
+  }
 
-    private FileWarnings(ServerFiles files, TeamConfigs.InForce teams) {
-        this.files = files;
-        this.groups = Stream.concat(files.rules().stream(), teams.groups().stream()).toList();
-    }
+  private FileWarnings(ServerFiles files, TeamConfigs.InForce teams) {
+    this.files = files;
+    this.groups = Stream.concat(files.rules().stream(), teams.groups().stream()).toList();
+  }
 
-    /// Judges the server's files together with the rules and routes of teams.
-    ///
-    /// @param pipeline the routing of the server and the teams
-    public static List<Warning> of(
-            ServerFiles files, TeamConfigs.InForce teams, PipelineConfig pipeline) {
-        var verdict = new FileWarnings(files, teams);
-        files.warnings().forEach(text -> verdict.warnings.add(new Warning(text)));
-        files.unmatched().stream()
-                .filter(each -> !each.isSpare())
-                .forEach(each -> verdict.warnings.add(new Warning(each.text())));
-        for (CompiledDocument each : teams.documents()) {
-            each.warnings()
-                    .forEach(text ->
-                            verdict.warnings.add(new Warning(text, each.document().owner())));
-        }
-        verdict.checkStorages(files.own().settings().storages());
-        files.own().settings().shadowRules().ifPresent(verdict::checkShadowRules);
-        verdict.checkOutbox(pipeline, teams.addTo(files.own().settings().onCall()));
-        return verdict.warnings.stream().distinct().toList();
+  /// Judges the server's files together with the rules and routes of teams.
+  ///
+  /// @param pipeline the routing of the server and the teams
+  public static List<Warning> of(
+      ServerFiles files, TeamConfigs.InForce teams, PipelineConfig pipeline) {
+    var verdict = new FileWarnings(files, teams);
+    files.warnings().forEach(text -> verdict.warnings.add(new Warning(text)));
+    files.unmatched().stream()
+        .filter(each -> !each.isSpare())
+        .forEach(each -> verdict.warnings.add(new Warning(each.text())));
+    for (CompiledDocument each : teams.documents()) {
+      each.warnings()
+          .forEach(text -> verdict.warnings.add(new Warning(text, each.document().owner())));
     }
+    verdict.checkStorages(files.own().settings().storages());
+    files.own().settings().shadowRules().ifPresent(verdict::checkShadowRules);
+    verdict.checkOutbox(pipeline, teams.addTo(files.own().settings().onCall()));
+    return verdict.warnings.stream().distinct().toList();
+  }
 
-    /// The warnings that do not fail a strict check, because earlier releases did not give them.
-    public static List<Warning> advisories(ServerFiles files, TeamConfigs.InForce teams) {
-        var advisories = new ArrayList<Warning>();
-        files.advisories().forEach(text -> advisories.add(new Warning(text)));
-        for (CompiledDocument document : teams.documents()) {
-            document.advisories()
-                    .forEach(
-                            text -> advisories.add(new Warning(text, document.document().owner())));
-        }
-        return advisories;
+  /// The warnings that do not fail a strict check, because earlier releases did not give them.
+  public static List<Warning> advisories(ServerFiles files, TeamConfigs.InForce teams) {
+    var advisories = new ArrayList<Warning>();
+    files.advisories().forEach(text -> advisories.add(new Warning(text)));
+    for (CompiledDocument document : teams.documents()) {
+      document
+          .advisories()
+          .forEach(text -> advisories.add(new Warning(text, document.document().owner())));
     }
+    return advisories;
+  }
 
-    /// Warns if the roles of the web configuration tell teams apart by another label.
-    public static Optional<String> ofScopes(Scopes teams, Optional<String> labelOfRoles) {
-        return labelOfRoles
-                .filter(label -> teams.enabled() && !label.equals(teams.label()))
-                .map(label ->
-                        "roles are scoped by the label %s, and teams by %s, so these roles have no limits or tenants; set scopes.label"
-                                .formatted(label, teams.label()));
-    }
+  /// Warns if the roles of the web configuration tell teams apart by another label.
+  public static Optional<String> ofScopes(Scopes teams, Optional<String> labelOfRoles) {
+    return labelOfRoles
+        .filter(label -> teams.enabled() && !label.equals(teams.label()))
+        .map(label ->
+            "roles are scoped by the label %s, and teams by %s, so these roles have no limits or tenants; set scopes.label"
+                .formatted(label, teams.label()));
+  }
 
-    private void checkStorages(Storages storages) {
-        var left = new ArrayList<>(groups);
-        for (int i = 0; i < storages.routes().size(); i++) {
-            Storages.Route route = storages.routes().get(i);
-            Predicate<RuleGroupSpec> fits = group -> route.fits(group.file(), group.name());
-            if (!left.removeIf(fits)) {
-                warn(
-                        "storage.groups[" + i + "]",
-                        groups.stream().anyMatch(fits)
-                                ? "has no effect: earlier entries select all its rule groups"
-                                : "the entry selects no rule group");
-            }
-        }
-        for (int i = 0; i < storages.all().size(); i++) {
-            Storages.Storage storage = storages.all().get(i);
-            if (storage.write().isPresent()
-                    && !storage.name().equals(storages.rules())
-                    && groups.stream().map(storages::of).noneMatch(storage.name()::equals)) {
-                warn(
-                        "storages[" + i + "].write",
-                        "has no effect: no rule group reads this storage; set storage.rules or"
-                                + " storage.groups");
-            }
-        }
+  private void checkStorages(Storages storages) {
+    var left = new ArrayList<>(groups);
+    for (int i = 0; i < storages.routes().size(); i++) {
+      Storages.Route route = storages.routes().get(i);
+      Predicate<RuleGroupSpec> fits = group -> route.fits(group.file(), group.name());
+      if (!left.removeIf(fits)) {
+        warn(
+            "storage.groups[" + i + "]",
+            groups.stream().anyMatch(fits)
+                ? "has no effect: earlier entries select all its rule groups"
+                : "the entry selects no rule group");
+      }
     }
+    for (int i = 0; i < storages.all().size(); i++) {
+      Storages.Storage storage = storages.all().get(i);
+      if (storage.write().isPresent()
+          && !storage.name().equals(storages.rules())
+          && groups.stream().map(storages::of).noneMatch(storage.name()::equals)) {
+        warn(
+            "storages[" + i + "].write",
+            "has no effect: no rule group reads this storage; set storage.rules or"
+                + " storage.groups");
+      }
+    }
+  }
 
-    private void checkShadowRules(ShadowRules shadow) {
-        checkSelectors("shadow_rules.groups", shadow.groups());
-        checkSelectors("shadow_rules.live", shadow.live());
-    }
+  private void checkShadowRules(ShadowRules shadow) {
+    checkSelectors("shadow_rules.groups", shadow.groups());
+    checkSelectors("shadow_rules.live", shadow.live());
+  }
 
-    private void checkSelectors(String key, List<ShadowRules.Selector> selectors) {
-        for (int i = 0; i < selectors.size(); i++) {
-            ShadowRules.Selector selector = selectors.get(i);
-            if (groups.stream().noneMatch(group -> selector.matches(group.file(), group.name()))) {
-                warn(
-                        key + "[" + i + "]",
-                        "the entry " + selector.text() + " selects no rule group");
-            }
-        }
+  private void checkSelectors(String key, List<ShadowRules.Selector> selectors) {
+    for (int i = 0; i < selectors.size(); i++) {
+      ShadowRules.Selector selector = selectors.get(i);
+      if (groups.stream().noneMatch(group -> selector.matches(group.file(), group.name()))) {
+        warn(key + "[" + i + "]", "the entry " + selector.text() + " selects no rule group");
+      }
     }
+  }
 
-    private void checkOutbox(PipelineConfig pipeline, OnCallConfig onCall) {
-        ReceiverGraph reach =
-                ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
-        Set<String> routed = ConfiguredReach.routed(pipeline.route());
-        Set<String> reached = reach.othersOfAll(routed);
-        for (String name :
-                new TreeSet<>(Sets.difference(pipeline.outbox().byReceiver().keySet(), routed))) {
-            String key = "outbox.receivers." + name;
-            if (!reached.contains(name)) {
-                warn(
-                        key,
-                        "has no effect: no route, step or fallback leads to this receiver",
-                        reach.scopeOf(name));
-            } else if (!reach.integrations(name).isEmpty()
-                    && !onCall.steps().getOrDefault(name, List.of()).isEmpty()) {
-                warn(
-                        key + ".escalations",
-                        "has no effect: no route names this receiver, and a step or fallback uses"
-                                + " only its integrations",
-                        reach.scopeOf(name));
-            }
-        }
+  private void checkOutbox(PipelineConfig pipeline, OnCallConfig onCall) {
+    ReceiverGraph reach = ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
+    Set<String> routed = ConfiguredReach.routed(pipeline.route());
+    Set<String> reached = reach.othersOfAll(routed);
+    for (String name :
+        new TreeSet<>(Sets.difference(pipeline.outbox().byReceiver().keySet(), routed))) {
+      String key = "outbox.receivers." + name;
+      if (!reached.contains(name)) {
+        warn(
+            key,
+            "has no effect: no route, step or fallback leads to this receiver",
+            reach.scopeOf(name));
+      } else if (!reach.integrations(name).isEmpty()
+          && !onCall.steps().getOrDefault(name, List.of()).isEmpty()) {
+        warn(
+            key + ".escalations",
+            "has no effect: no route names this receiver, and a step or fallback uses"
+                + " only its integrations",
+            reach.scopeOf(name));
+      }
     }
+  }
 
-    private void warn(String key, String message) {
-        warn(key, message, Optional.empty());
-    }
+  private void warn(String key, String message) {
+    warn(key, message, Optional.empty());
+  }
 
-    private void warn(String key, String message, Optional<Scope> team) {
-        warnings.add(
-                new Warning(
-                        team.isPresent()
-                                ? key + ": " + message
-                                : files.own().describe(key, message),
-                        team));
-    }
+  private void warn(String key, String message, Optional<Scope> team) {
+    warnings.add(
+        new Warning(
+            team.isPresent() ? key + ": " + message : files.own().describe(key, message), team));
+  }
 }

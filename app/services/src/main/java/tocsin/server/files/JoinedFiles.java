@@ -1,5 +1,11 @@
 package tocsin.server.files;
 
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import tocsin.config.RoutingFragment;
 import tocsin.config.SecretFile;
 import tocsin.config.alertmanager.AlertmanagerFile;
@@ -19,119 +25,107 @@ import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
 
-import java.nio.file.Path;
-import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
-
 /// What a server would run from its files alone, with those of its teams. Unlike a server, this has
 /// no last valid version to fall back on, so a team's invalid file is an error.
 public record JoinedFiles(
-        ServerFiles server,
-        PipelineConfig pipeline,
-        OnCallConfig onCall,
-        TeamConfigs.InForce teams) {
-    /// The documents that have passed their check so far.
-    public record Accepted(List<TeamDocument> documents) implements TeamSource {
-        @Override
-        public Optional<Path> lastValidFolder() {
-            return Optional.empty();
-        }
+    ServerFiles server, PipelineConfig pipeline, OnCallConfig onCall, TeamConfigs.InForce teams) {
+  /// The documents that have passed their check so far.
+  public record Accepted(List<TeamDocument> documents) implements TeamSource {
+    @Override
+    public Optional<Path> lastValidFolder() {
+      return Optional.empty();
     }
+  }
 
-    /// Parses the files of teams, and applies their limits.
-    ///
-    /// @throws IllegalArgumentException with one line for each error
-    public static JoinedFiles of(ServerFiles files, ExpressionSyntax syntax) {
-        Settings own = files.own().settings();
-        var teams =
-                new TeamConfigs(
-                        new TeamConfigs.Server(files.routing(), files.rules(), own),
-                        syntax,
-                        InstantSource.system());
-        var accepted = new ArrayList<TeamDocument>();
+  /// Parses the files of teams, and applies their limits.
+  ///
+  /// @throws IllegalArgumentException with one line for each error
+  public static JoinedFiles of(ServerFiles files, ExpressionSyntax syntax) {
+    Settings own = files.own().settings();
+    var teams =
+        new TeamConfigs(
+            new TeamConfigs.Server(files.routing(), files.rules(), own),
+            syntax,
+            InstantSource.system());
+    var accepted = new ArrayList<TeamDocument>();
 
-        var errors = new ArrayList<String>();
-        teams.add(new Accepted(accepted));
-        for (TeamDocument document : files.teamFiles()) {
-            CompiledDocument compiled = teams.compile(document);
+    var errors = new ArrayList<String>();
+    teams.add(new Accepted(accepted));
+    for (TeamDocument document : files.teamFiles()) {
+      CompiledDocument compiled = teams.compile(document);
 
-            teams.check(compiled).ifPresentOrElse(errors::add, () -> accepted.add(document));
-        }
-        if (!errors.isEmpty()) {
-            throw new IllegalArgumentException(String.join("\n", errors));
-        }
-        TeamConfigs.InForce added = teams.update();
-        OnCallConfig onCall = added.addTo(own.onCall());
-        PipelineConfig pipeline =
-                join(files.routing(), added.fragments(), own.scopes(), false, own.problems())
-                        .pipeline();
-        return new JoinedFiles(
-                files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
+      teams.check(compiled).ifPresentOrElse(errors::add, () -> accepted.add(document));
     }
-
-    /// Adds the routes of teams and the last resort to a server's routing.
-    ///
-    /// @param hasTenants whether each tenant has groups of its own
-    public static AlertmanagerFile.Read join(
-            AlertmanagerFile.Read server,
-            List<RoutingFragment> ofTeams,
-            Scopes scopes,
-            boolean hasTenants,
-            ProblemSettings problems) {
-        AlertmanagerFile.Read read = server.withFragments(ofTeams, scopes);
-        PipelineConfig pipeline =
-                hasTenants ? read.pipeline().withTenants(scopes.label()) : read.pipeline();
-        return read.with(LastResort.addTo(pipeline, problems, scopes.teamLabel()));
+    if (!errors.isEmpty()) {
+      throw new IllegalArgumentException(String.join("\n", errors));
     }
+    TeamConfigs.InForce added = teams.update();
+    OnCallConfig onCall = added.addTo(own.onCall());
+    PipelineConfig pipeline =
+        join(files.routing(), added.fragments(), own.scopes(), false, own.problems()).pipeline();
+    return new JoinedFiles(
+        files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
+  }
 
-    /// The groups of the server and of its teams.
-    public List<RuleGroupSpec> rules() {
-        return Stream.concat(server.rules().stream(), teams.groups().stream()).toList();
-    }
+  /// Adds the routes of teams and the last resort to a server's routing.
+  ///
+  /// @param hasTenants whether each tenant has groups of its own
+  public static AlertmanagerFile.Read join(
+      AlertmanagerFile.Read server,
+      List<RoutingFragment> ofTeams,
+      Scopes scopes,
+      boolean hasTenants,
+      ProblemSettings problems) {
+    AlertmanagerFile.Read read = server.withFragments(ofTeams, scopes);
+    PipelineConfig pipeline =
+        hasTenants ? read.pipeline().withTenants(scopes.label()) : read.pipeline();
+    return read.with(LastResort.addTo(pipeline, problems, scopes.teamLabel()));
+  }
 
-    /// All that a member would warn of. No files will appear later, so a pattern that waits for
-    /// them counts too.
-    public List<String> warnings() {
-        return Stream.of(
-                        FileWarnings.of(server, teams, pipeline).stream()
-                                .map(FileWarnings.Warning::text),
-                        deadEnds().stream().map(DeadEnd::text),
-                        server.unmatched().stream()
-                                .filter(UnmatchedPattern::isSpare)
-                                .map(UnmatchedPattern::text))
-                .flatMap(texts -> texts)
-                .toList();
-    }
+  /// The groups of the server and of its teams.
+  public List<RuleGroupSpec> rules() {
+    return Stream.concat(server.rules().stream(), teams.groups().stream()).toList();
+  }
 
-    /// The warnings that do not fail a strict check. A missing secret file is not among them,
-    /// because files are often checked on a machine that has no secrets.
-    public List<String> advisories() {
-        var advisories = new ArrayList<String>();
-        FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
-        for (SecretFile secret : server.secrets()) {
-            SecretFile.State state = secret.state();
-            if (state != SecretFile.State.MISSING) {
-                secret.problem(state).ifPresent(advisories::add);
-            }
-        }
-        return advisories;
-    }
+  /// All that a member would warn of. No files will appear later, so a pattern that waits for them
+  /// counts too.
+  public List<String> warnings() {
+    return Stream.of(
+            FileWarnings.of(server, teams, pipeline).stream().map(FileWarnings.Warning::text),
+            deadEnds().stream().map(DeadEnd::text),
+            server.unmatched().stream()
+                .filter(UnmatchedPattern::isSpare)
+                .map(UnmatchedPattern::text))
+        .flatMap(texts -> texts)
+        .toList();
+  }
 
-    /// What is meant to notify a person and cannot.
-    private List<DeadEnd> deadEnds() {
-        return ConfiguredReach.deadEnds(pipeline.route(), reach(), settings().problems());
+  /// The warnings that do not fail a strict check. A missing secret file is not among them, because
+  /// files are often checked on a machine that has no secrets.
+  public List<String> advisories() {
+    var advisories = new ArrayList<String>();
+    FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
+    for (SecretFile secret : server.secrets()) {
+      SecretFile.State state = secret.state();
+      if (state != SecretFile.State.MISSING) {
+        secret.problem(state).ifPresent(advisories::add);
+      }
     }
+    return advisories;
+  }
 
-    /// Where the alerts of each receiver can go, as far as the files say.
-    public ReceiverGraph reach() {
-        return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
-    }
+  /// What is meant to notify a person and cannot.
+  private List<DeadEnd> deadEnds() {
+    return ConfiguredReach.deadEnds(pipeline.route(), reach(), settings().problems());
+  }
 
-    /// The settings of `tocsin.yml`.
-    public Settings settings() {
-        return server.own().settings();
-    }
+  /// Where the alerts of each receiver can go, as far as the files say.
+  public ReceiverGraph reach() {
+    return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
+  }
+
+  /// The settings of `tocsin.yml`.
+  public Settings settings() {
+    return server.own().settings();
+  }
 }

@@ -1,10 +1,5 @@
 package tocsin.server.kubernetes;
 
-import tocsin.http.Redaction;
-import tocsin.http.Secret;
-import tocsin.labels.Scope;
-import tocsin.server.teams.TeamDocument;
-
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +7,10 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import tocsin.http.Redaction;
+import tocsin.http.Secret;
+import tocsin.labels.Scope;
+import tocsin.server.teams.TeamDocument;
 
 /// A Kubernetes object, converted to one of the server's formats.
 ///
@@ -21,102 +20,101 @@ import java.util.stream.Collectors;
 /// @param fields for paths in the text, the fields of the object that they came from
 /// @param secrets for paths in the text, the values that came from Secrets
 public record ObjectDocument(
-        ObjectRef object,
-        TeamDocument.Kind kind,
-        String label,
-        boolean confined,
-        String text,
-        String error,
-        Map<String, String> fields,
-        Map<String, String> secrets) {
-    /// Copies the maps.
-    ///
-    /// @throws IllegalArgumentException if the label and the namespace are not a valid scope
-    public ObjectDocument {
-        var _ = Scope.of(label, object.namespace());
-        fields = Map.copyOf(fields);
-        secrets = Map.copyOf(secrets);
-    }
+    ObjectRef object,
+    TeamDocument.Kind kind,
+    String label,
+    boolean confined,
+    String text,
+    String error,
+    Map<String, String> fields,
+    Map<String, String> secrets) {
+  /// Copies the maps.
+  ///
+  /// @throws IllegalArgumentException if the label and the namespace are not a valid scope
+  public ObjectDocument {
+    var _ = Scope.of(label, object.namespace());
+    fields = Map.copyOf(fields);
+    secrets = Map.copyOf(secrets);
+  }
 
-    ObjectDocument withText(String other) {
-        return new ObjectDocument(object, kind, label, confined, other, "", fields, secrets);
-    }
+  ObjectDocument withText(String other) {
+    return new ObjectDocument(object, kind, label, confined, other, "", fields, secrets);
+  }
 
-    /// The document that the server validates.
-    ///
-    /// @param directory the folder in the `file` of rule groups
-    public TeamDocument in(Path directory) {
-        String path = object.namespace() + "/" + object.name();
-        return new TeamDocument(
-                object.id(),
-                kind == TeamDocument.Kind.ALERTMANAGER ? TeamDocument.Kind.ROOT_ROUTES : kind,
-                kind == TeamDocument.Kind.RULE_FILE
-                        ? directory.resolve(ObjectRef.ruleFileName(path)).toString()
-                        : path + "/",
-                kind == TeamDocument.Kind.ALERTMANAGER
-                        ? Optional.empty()
-                        : Optional.of(Scope.of(label, object.namespace())),
-                confined,
-                text,
-                Map.of(),
-                error);
-    }
+  /// The document that the server validates.
+  ///
+  /// @param directory the folder in the `file` of rule groups
+  public TeamDocument in(Path directory) {
+    String path = object.namespace() + "/" + object.name();
+    return new TeamDocument(
+        object.id(),
+        kind == TeamDocument.Kind.ALERTMANAGER ? TeamDocument.Kind.ROOT_ROUTES : kind,
+        kind == TeamDocument.Kind.RULE_FILE
+            ? directory.resolve(ObjectRef.ruleFileName(path)).toString()
+            : path + "/",
+        kind == TeamDocument.Kind.ALERTMANAGER
+            ? Optional.empty()
+            : Optional.of(Scope.of(label, object.namespace())),
+        confined,
+        text,
+        Map.of(),
+        error);
+  }
 
-    /// Rewrites errors in the text, which the author has never seen, as errors in the object. The
-    /// result contains no secret, and nothing that a terminal would act on.
-    public String describe(TeamDocument document, String errors) {
-        if (!error.isEmpty()) {
-            return errors;
-        }
-        Pattern located =
-                Pattern.compile(
-                        "(?:%s|%s)(?::\\d+)?: (?:([a-z_]+(?:[.\\[]\\S*?)?): )?(.*)"
-                                .formatted(
-                                        Pattern.quote(document.id()),
-                                        Pattern.quote(document.name())));
-        List<Secret> hidden = secrets.values().stream().map(Secret::of).toList();
-        var redaction = new Redaction(hidden);
-        return errors.lines()
-                .map(line -> {
-                    Matcher parts = located.matcher(line);
-                    if (!parts.matches()) {
-                        return redaction.of(line);
-                    }
-                    String path = parts.group(1);
-                    String message = redaction.of(parts.group(2));
-                    if (path == null) {
-                        return object.id() + ": " + message;
-                    }
-                    // A parser can quote any part of the value, also a short one.
-                    return "%s: %s: %s"
-                            .formatted(
-                                    object.id(),
-                                    field(path),
-                                    secrets.containsKey(path)
-                                            ? "the value in the Secret is not valid: "
-                                                    + message.replaceFirst("[\"'`].*", "<secret>")
-                                            : message);
-                })
-                .map(line -> line.replaceAll("\\p{Cc}", "?"))
-                .collect(Collectors.joining("\n"));
+  /// Rewrites errors in the text, which the author has never seen, as errors in the object. The
+  /// result contains no secret, and nothing that a terminal would act on.
+  public String describe(TeamDocument document, String errors) {
+    if (!error.isEmpty()) {
+      return errors;
     }
+    Pattern located =
+        Pattern.compile(
+            "(?:%s|%s)(?::\\d+)?: (?:([a-z_]+(?:[.\\[]\\S*?)?): )?(.*)"
+                .formatted(Pattern.quote(document.id()), Pattern.quote(document.name())));
+    List<Secret> hidden = secrets.values().stream().map(Secret::of).toList();
+    var redaction = new Redaction(hidden);
+    return errors
+        .lines()
+        .map(line -> {
+          Matcher parts = located.matcher(line);
+          if (!parts.matches()) {
+            return redaction.of(line);
+          }
+          String path = parts.group(1);
+          String message = redaction.of(parts.group(2));
+          if (path == null) {
+            return object.id() + ": " + message;
+          }
+          // A parser can quote any part of the value, also a short one.
+          return "%s: %s: %s"
+              .formatted(
+                  object.id(),
+                  field(path),
+                  secrets.containsKey(path)
+                      ? "the value in the Secret is not valid: "
+                          + message.replaceFirst("[\"'`].*", "<secret>")
+                      : message);
+        })
+        .map(line -> line.replaceAll("\\p{Cc}", "?"))
+        .collect(Collectors.joining("\n"));
+  }
 
-    /// Translates the longest known start of a path.
-    private String field(String path) {
-        for (int end = path.length();
-                end > 0;
-                end = Math.max(path.lastIndexOf('.', end - 1), path.lastIndexOf('[', end - 1))) {
-            String known = fields.get(path.substring(0, end));
-            if (known != null) {
-                return known + path.substring(end);
-            }
-        }
-        return "spec." + path;
+  /// Translates the longest known start of a path.
+  private String field(String path) {
+    for (int end = path.length();
+        end > 0;
+        end = Math.max(path.lastIndexOf('.', end - 1), path.lastIndexOf('[', end - 1))) {
+      String known = fields.get(path.substring(0, end));
+      if (known != null) {
+        return known + path.substring(end);
+      }
     }
+    return "spec." + path;
+  }
 
-    /// Leaves out the text and the secrets.
-    @Override
-    public String toString() {
-        return object.id();
-    }
+  /// Leaves out the text and the secrets.
+  @Override
+  public String toString() {
+    return object.id();
+  }
 }

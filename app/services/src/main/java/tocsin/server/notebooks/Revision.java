@@ -10,15 +10,14 @@ import java.util.Optional;
 /// @param author empty without authentication
 /// @param notebook empty for a deletion
 public record Revision(
-        Map<String, Long> clock, String author, Instant savedAt, Optional<Notebook> notebook) {
-    public Revision {
-        clock = Map.copyOf(clock);
-    }
+    Map<String, Long> clock, String author, Instant savedAt, Optional<Notebook> notebook) {
+  public Revision {
+    clock = Map.copyOf(clock);
+  }
 
-    boolean replaces(Revision other) {
-        return !clock.equals(other.clock)
-                && other.clock.entrySet().stream()
-                        .allMatch(
-                                each -> clock.getOrDefault(each.getKey(), -1L) >= each.getValue());
-    }
+  boolean replaces(Revision other) {
+    return !clock.equals(other.clock)
+        && other.clock.entrySet().stream()
+            .allMatch(each -> clock.getOrDefault(each.getKey(), -1L) >= each.getValue());
+  }
 }

@@ -5,9 +5,9 @@ import java.util.Map;
 
 /// An acknowledged alert.
 public record AckResponse(
-        String fingerprint,
-        Map<String, String> labels,
-        String createdBy,
-        String comment,
-        Instant createdAt,
-        Instant endsAt) {}
+    String fingerprint,
+    Map<String, String> labels,
+    String createdBy,
+    String comment,
+    Instant createdAt,
+    Instant endsAt) {}

@@ -16,7 +16,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -27,43 +26,41 @@ import java.util.Map;
 /// An empty `Optional` is omitted, and times are RFC 3339 in UTC. The server may be of another
 /// release, so reading ignores unknown fields, and a missing one is empty, zero or the epoch.
 public final class ApiJson {
-    public static final ObjectMapper MAPPER = mapper();
+  public static final ObjectMapper MAPPER = mapper();
 
-    private ApiJson() {}
+  private ApiJson() {}
 
-    private static ObjectMapper mapper() {
-        JsonMapper.Builder mapper =
-                JsonMapper.builder()
-                        .addModule(new Jdk8Module())
-                        .addModule(
-                                new SimpleModule()
-                                        .addSerializer(Instant.class, ToStringSerializer.instance)
-                                        .addDeserializer(Instant.class, new TimeReader()))
-                        .defaultPropertyInclusion(
-                                JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
-                        .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
-                        .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                        .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
-                        // An aborted response must not look whole.
-                        .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT);
-        for (Class<?> type : List.of(String.class, List.class, Iterable.class, Map.class)) {
-            mapper.withConfigOverride(
-                    type,
-                    each -> each.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
-        }
-        return mapper.build();
+  private static ObjectMapper mapper() {
+    JsonMapper.Builder mapper =
+        JsonMapper.builder()
+            .addModule(new Jdk8Module())
+            .addModule(
+                new SimpleModule()
+                    .addSerializer(Instant.class, ToStringSerializer.instance)
+                    .addDeserializer(Instant.class, new TimeReader()))
+            .defaultPropertyInclusion(
+                JsonInclude.Value.construct(Include.NON_ABSENT, Include.ALWAYS))
+            .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
+            // An aborted response must not look whole.
+            .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT);
+    for (Class<?> type : List.of(String.class, List.class, Iterable.class, Map.class)) {
+      mapper.withConfigOverride(
+          type, each -> each.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
+    }
+    return mapper.build();
+  }
+
+  private static final class TimeReader extends JsonDeserializer<Instant> {
+    @Override
+    public Instant deserialize(JsonParser json, DeserializationContext context) throws IOException {
+      return Instant.parse(json.getText());
     }
 
-    private static final class TimeReader extends JsonDeserializer<Instant> {
-        @Override
-        public Instant deserialize(JsonParser json, DeserializationContext context)
-                throws IOException {
-            return Instant.parse(json.getText());
-        }
-
-        @Override
-        public Instant getNullValue(DeserializationContext context) {
-            return Instant.EPOCH;
-        }
+    @Override
+    public Instant getNullValue(DeserializationContext context) {
+      return Instant.EPOCH;
     }
+  }
 }

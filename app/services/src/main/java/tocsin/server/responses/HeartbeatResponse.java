@@ -5,4 +5,4 @@ import java.util.Optional;
 
 /// The state of a heartbeat.
 public record HeartbeatResponse(
-        String name, String state, Optional<Instant> lastPingAt, Instant dueAt) {}
+    String name, String state, Optional<Instant> lastPingAt, Instant dueAt) {}

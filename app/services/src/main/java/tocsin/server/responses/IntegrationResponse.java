@@ -6,22 +6,22 @@ import java.util.Optional;
 
 /// The health and backlog of an integration.
 public record IntegrationResponse(
-        String receiver,
-        String integration,
-        int index,
-        boolean sendResolved,
-        Optional<Instant> lastSuccess,
-        Optional<Failure> lastError,
-        long attempts,
-        long failuresInARow,
-        double lastLatencySeconds,
-        int queued,
-        int pending,
-        int dead,
-        double oldestSeconds,
-        Optional<Instant> pausedUntil,
-        List<Degradation> degradations) {
-    public record Failure(Instant at, String reason, String error) {}
+    String receiver,
+    String integration,
+    int index,
+    boolean sendResolved,
+    Optional<Instant> lastSuccess,
+    Optional<Failure> lastError,
+    long attempts,
+    long failuresInARow,
+    double lastLatencySeconds,
+    int queued,
+    int pending,
+    int dead,
+    double oldestSeconds,
+    Optional<Instant> pausedUntil,
+    List<Degradation> degradations) {
+  public record Failure(Instant at, String reason, String error) {}
 
-    public record Degradation(Instant at, String cause, String error) {}
+  public record Degradation(Instant at, String cause, String error) {}
 }

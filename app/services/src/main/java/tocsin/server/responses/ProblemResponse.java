@@ -6,12 +6,12 @@ import java.util.Optional;
 
 /// Something that is wrong now. Only what can be retired has an ID.
 public record ProblemResponse(
-        Optional<String> id,
-        String kind,
-        Map<String, String> subject,
-        Instant since,
-        Optional<String> team,
-        String state,
-        String summary,
-        String advice,
-        String manual) {}
+    Optional<String> id,
+    String kind,
+    Map<String, String> subject,
+    Instant since,
+    Optional<String> team,
+    String state,
+    String summary,
+    String advice,
+    String manual) {}

@@ -4,8 +4,8 @@ import java.util.Optional;
 
 /// The state of a replay.
 public record ReplayResponse(
-        String id,
-        double progress,
-        String state,
-        Optional<String> error,
-        Optional<ReplayReportResponse> report) {}
+    String id,
+    double progress,
+    String state,
+    Optional<String> error,
+    Optional<ReplayReportResponse> report) {}

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /// Who is on call in a schedule.
 public record ScheduleResponse(
-        String name,
-        List<String> onCall,
-        List<String> next,
-        List<String> backup,
-        Optional<Instant> until) {}
+    String name,
+    List<String> onCall,
+    List<String> next,
+    List<String> backup,
+    Optional<Instant> until) {}

@@ -1,32 +1,31 @@
 package tocsin.server.rulecheck;
 
-import tocsin.server.explain.Cause;
-
 import java.util.Optional;
+import tocsin.server.explain.Cause;
 
 /// A problem of one rule.
 ///
 /// @param isError whether it keeps the rule from working, as opposed to being suspicious
 /// @param mistake present if it is in the rule's logic, which fails a check only on request
 public record RuleMistake(boolean isError, Cause cause, Optional<Mistake> mistake) {
-    RuleMistake(boolean isError, Cause cause) {
-        this(isError, cause, Optional.empty());
-    }
+  RuleMistake(boolean isError, Cause cause) {
+    this(isError, cause, Optional.empty());
+  }
 
-    static RuleMistake error(Cause cause) {
-        return new RuleMistake(true, cause);
-    }
+  static RuleMistake error(Cause cause) {
+    return new RuleMistake(true, cause);
+  }
 
-    static RuleMistake warning(Cause cause) {
-        return new RuleMistake(false, cause);
-    }
+  static RuleMistake warning(Cause cause) {
+    return new RuleMistake(false, cause);
+  }
 
-    public String severity() {
-        return isError ? "error" : "warning";
-    }
+  public String severity() {
+    return isError ? "error" : "warning";
+  }
 
-    /// The name in JSON, in comments and on the command line.
-    public String code() {
-        return mistake.map(Mistake::code).orElse(cause.reason().code());
-    }
+  /// The name in JSON, in comments and on the command line.
+  public String code() {
+    return mistake.map(Mistake::code).orElse(cause.reason().code());
+  }
 }

@@ -10,33 +10,33 @@ import java.util.Optional;
 /// @param warnings what makes the report incomplete
 /// @param rows newest first
 public record ShadowReport(List<String> warnings, List<Row> rows) {
-    /// How a notification compares.
-    public enum Result {
-        /// Both sent it, and Tocsin was not later than the tolerance allows.
-        MATCHING,
-        /// Only Alertmanager sent it.
-        MISSING,
-        /// Only Tocsin would have sent it.
-        EXTRA,
-        /// Both sent it, but Tocsin later.
-        LATE,
-        /// One sent it, and the other is still within the tolerance.
-        PENDING,
-        /// It differs because Tocsin sends what Alertmanager loses to a mute.
-        DELIBERATE;
+  /// How a notification compares.
+  public enum Result {
+    /// Both sent it, and Tocsin was not later than the tolerance allows.
+    MATCHING,
+    /// Only Alertmanager sent it.
+    MISSING,
+    /// Only Tocsin would have sent it.
+    EXTRA,
+    /// Both sent it, but Tocsin later.
+    LATE,
+    /// One sent it, and the other is still within the tolerance.
+    PENDING,
+    /// It differs because Tocsin sends what Alertmanager loses to a mute.
+    DELIBERATE;
 
-        public String label() {
-            return name().toLowerCase(Locale.ROOT);
-        }
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
     }
+  }
 
-    /// One notification.
-    ///
-    /// @param delay Tocsin's time minus Alertmanager's, if both sent it
-    public record Row(
-            Result result, Observation notification, Optional<Duration> delay, String reason) {}
+  /// One notification.
+  ///
+  /// @param delay Tocsin's time minus Alertmanager's, if both sent it
+  public record Row(
+      Result result, Observation notification, Optional<Duration> delay, String reason) {}
 
-    public int count(Result result) {
-        return (int) rows.stream().filter(row -> row.result() == result).count();
-    }
+  public int count(Result result) {
+    return (int) rows.stream().filter(row -> row.result() == result).count();
+  }
 }

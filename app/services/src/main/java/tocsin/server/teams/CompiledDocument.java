@@ -1,7 +1,11 @@
 package tocsin.server.teams;
 
 import com.google.common.collect.Comparators;
-
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Stream;
 import tocsin.config.RoutingFragment;
 import tocsin.config.alertmanager.TeamRoutesReader;
 import tocsin.config.alertmanager.TeamRoutesReader.Read;
@@ -14,12 +18,6 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.server.rulenames.SkippedGroups;
 import tocsin.yaml.Problems;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.stream.Stream;
-
 /// A parsed document: its rule groups or its routing, or else its errors.
 ///
 /// @param errors one line for each; empty if it is valid
@@ -28,133 +26,132 @@ import java.util.stream.Stream;
 /// @param advisories the likely mistakes that do not fail a strict check
 /// @param bytes the size of its text
 public record CompiledDocument(
-        TeamDocument document,
-        List<RuleGroupSpec> groups,
-        Optional<RoutingFragment> routing,
-        OnCallConfig onCall,
-        String errors,
-        List<String> recovered,
-        List<String> warnings,
-        List<String> advisories,
-        long bytes) {
-    private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
+    TeamDocument document,
+    List<RuleGroupSpec> groups,
+    Optional<RoutingFragment> routing,
+    OnCallConfig onCall,
+    String errors,
+    List<String> recovered,
+    List<String> warnings,
+    List<String> advisories,
+    long bytes) {
+  private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
 
-    /// Copies the groups.
-    public CompiledDocument {
-        groups = List.copyOf(groups);
+  /// Copies the groups.
+  public CompiledDocument {
+    groups = List.copyOf(groups);
+  }
+
+  /// Parses a document.
+  public static CompiledDocument of(
+      TeamDocument document, ExpressionSyntax syntax, TeamRoutesReader routes) {
+    if (!document.error().isEmpty()) {
+      return invalid(document, document.error());
     }
-
-    /// Parses a document.
-    public static CompiledDocument of(
-            TeamDocument document, ExpressionSyntax syntax, TeamRoutesReader routes) {
-        if (!document.error().isEmpty()) {
-            return invalid(document, document.error());
-        }
-        var problems = new Problems();
-        try (var _ = RequestMemory.temporary()) {
-            List<RuleGroupSpec> groups = groups(document, syntax, problems);
-            Optional<Read> routing = routing(document, routes, problems);
-            return problems.isEmpty()
-                    ? new CompiledDocument(
-                            document,
-                            groups,
-                            routing.map(Read::routing),
-                            routing.map(Read::onCall).orElse(OnCallConfig.NONE),
-                            "",
-                            problems.recovered().stream().map(String::valueOf).toList(),
-                            Stream.concat(
-                                            problems.warnings().stream().map(String::valueOf),
-                                            RuleVariables.unexpanded(groups)
-                                                    .map(text -> document.id() + ": " + text)
-                                                    .stream())
-                                    .toList(),
-                            problems.advisories().stream().map(String::valueOf).toList(),
-                            document.bytes())
-                    : invalid(document, problems.report().strip());
-        } catch (RejectedExecutionException e) {
-            return invalid(document, document.id() + " is too large: " + e.getMessage());
-        }
+    var problems = new Problems();
+    try (var _ = RequestMemory.temporary()) {
+      List<RuleGroupSpec> groups = groups(document, syntax, problems);
+      Optional<Read> routing = routing(document, routes, problems);
+      return problems.isEmpty()
+          ? new CompiledDocument(
+              document,
+              groups,
+              routing.map(Read::routing),
+              routing.map(Read::onCall).orElse(OnCallConfig.NONE),
+              "",
+              problems.recovered().stream().map(String::valueOf).toList(),
+              Stream.concat(
+                      problems.warnings().stream().map(String::valueOf),
+                      RuleVariables.unexpanded(groups)
+                          .map(text -> document.id() + ": " + text)
+                          .stream())
+                  .toList(),
+              problems.advisories().stream().map(String::valueOf).toList(),
+              document.bytes())
+          : invalid(document, problems.report().strip());
+    } catch (RejectedExecutionException e) {
+      return invalid(document, document.id() + " is too large: " + e.getMessage());
     }
+  }
 
-    private static CompiledDocument invalid(TeamDocument document, String errors) {
-        return new CompiledDocument(
-                document,
-                List.of(),
-                Optional.empty(),
-                OnCallConfig.NONE,
-                errors,
-                List.of(),
-                List.of(),
-                List.of(),
-                0);
-    }
+  private static CompiledDocument invalid(TeamDocument document, String errors) {
+    return new CompiledDocument(
+        document,
+        List.of(),
+        Optional.empty(),
+        OnCallConfig.NONE,
+        errors,
+        List.of(),
+        List.of(),
+        List.of(),
+        0);
+  }
 
-    private static List<RuleGroupSpec> groups(
-            TeamDocument document, ExpressionSyntax syntax, Problems problems) {
-        Stream<RuleGroupSpec> groups =
-                switch (document.kind()) {
-                    case RULE_FILE ->
-                            RuleFile.read(document.name(), document.text(), syntax, problems)
-                                    .stream();
-                    case RULE_GROUP ->
-                            RuleFile.readGroup(document.name(), document.text(), syntax, problems)
-                                    .stream();
-                    case ROUTES, ROOT_ROUTES, ALERTMANAGER -> Stream.empty();
-                };
-        return groups.map(group -> document.scope().map(paced(group)::confinedTo).orElse(group))
-                .toList();
-    }
-
-    /// A team's group is slowed down and not refused, so that its alerts still fire.
-    private static RuleGroupSpec paced(RuleGroupSpec group) {
-        return new RuleGroupSpec(
-                group.file(),
-                group.name(),
-                group.interval().map(own -> Comparators.max(own, SHORTEST_INTERVAL)),
-                group.queryOffset(),
-                group.limit(),
-                group.rules(),
-                group.scope(),
-                group.extensions());
-    }
-
-    private static Optional<Read> routing(
-            TeamDocument document, TeamRoutesReader routes, Problems problems) {
-        var source =
-                new RoutingFragment.Source(
-                        document.id(),
-                        document.name(),
-                        document.scope(),
-                        document.kind() != TeamDocument.Kind.ROUTES);
-        return switch (document.kind()) {
-            case RULE_FILE, RULE_GROUP -> Optional.empty();
-            case ROUTES, ROOT_ROUTES -> routes.readInheriting(source, document.text(), problems);
-            case ALERTMANAGER -> {
-                Optional<Read> read =
-                        routes.read(source, document.text(), document.templates(), problems);
-                if (read.isEmpty() || document.onCall().isEmpty()) {
-                    yield read;
-                }
-                RoutingFragment routing = read.get().routing();
-                yield routes.readOnCall(routing, "on_call", document.onCall(), problems)
-                        .map(onCall -> new Read(routing, onCall));
-            }
+  private static List<RuleGroupSpec> groups(
+      TeamDocument document, ExpressionSyntax syntax, Problems problems) {
+    Stream<RuleGroupSpec> groups =
+        switch (document.kind()) {
+          case RULE_FILE ->
+              RuleFile.read(document.name(), document.text(), syntax, problems).stream();
+          case RULE_GROUP ->
+              RuleFile.readGroup(document.name(), document.text(), syntax, problems).stream();
+          case ROUTES, ROOT_ROUTES, ALERTMANAGER -> Stream.empty();
         };
-    }
+    return groups
+        .map(group -> document.scope().map(paced(group)::confinedTo).orElse(group))
+        .toList();
+  }
 
-    /// Whether it has no errors.
-    public boolean isValid() {
-        return errors.isEmpty();
-    }
+  /// A team's group is slowed down and not refused, so that its alerts still fire.
+  private static RuleGroupSpec paced(RuleGroupSpec group) {
+    return new RuleGroupSpec(
+        group.file(),
+        group.name(),
+        group.interval().map(own -> Comparators.max(own, SHORTEST_INTERVAL)),
+        group.queryOffset(),
+        group.limit(),
+        group.rules(),
+        group.scope(),
+        group.extensions());
+  }
 
-    /// Whether a group of an earlier version would stop because of an error in this one.
-    boolean skipsGroupsOf(CompiledDocument earlier) {
-        return !recovered.isEmpty()
-                && !SkippedGroups.among(earlier.groups, document.text(), groups).isEmpty();
-    }
+  private static Optional<Read> routing(
+      TeamDocument document, TeamRoutesReader routes, Problems problems) {
+    var source =
+        new RoutingFragment.Source(
+            document.id(),
+            document.name(),
+            document.scope(),
+            document.kind() != TeamDocument.Kind.ROUTES);
+    return switch (document.kind()) {
+      case RULE_FILE, RULE_GROUP -> Optional.empty();
+      case ROUTES, ROOT_ROUTES -> routes.readInheriting(source, document.text(), problems);
+      case ALERTMANAGER -> {
+        Optional<Read> read = routes.read(source, document.text(), document.templates(), problems);
+        if (read.isEmpty() || document.onCall().isEmpty()) {
+          yield read;
+        }
+        RoutingFragment routing = read.get().routing();
+        yield routes
+            .readOnCall(routing, "on_call", document.onCall(), problems)
+            .map(onCall -> new Read(routing, onCall));
+      }
+    };
+  }
 
-    /// The number of rules.
-    public long rules() {
-        return groups.stream().mapToLong(group -> group.rules().size()).sum();
-    }
+  /// Whether it has no errors.
+  public boolean isValid() {
+    return errors.isEmpty();
+  }
+
+  /// Whether a group of an earlier version would stop because of an error in this one.
+  boolean skipsGroupsOf(CompiledDocument earlier) {
+    return !recovered.isEmpty()
+        && !SkippedGroups.among(earlier.groups, document.text(), groups).isEmpty();
+  }
+
+  /// The number of rules.
+  public long rules() {
+    return groups.stream().mapToLong(group -> group.rules().size()).sum();
+  }
 }

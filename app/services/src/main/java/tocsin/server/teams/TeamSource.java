@@ -6,22 +6,22 @@ import java.util.Optional;
 
 /// A place where teams keep configuration.
 public interface TeamSource {
-    /// All current documents. It must be quick, and is called from several threads.
-    List<TeamDocument> documents();
+  /// All current documents. It must be quick, and is called from several threads.
+  List<TeamDocument> documents();
 
-    /// False until the source has delivered all of its documents.
-    default boolean isComplete() {
-        return true;
-    }
+  /// False until the source has delivered all of its documents.
+  default boolean isComplete() {
+    return true;
+  }
 
-    /// Where the last valid version of each document is kept for restarts, secrets included.
-    ///
-    /// It is empty for a source that stores only what [TeamConfigs#check] has accepted. The limits
-    /// are then not checked again, so that lowering one removes nothing that runs.
-    Optional<Path> lastValidFolder();
+  /// Where the last valid version of each document is kept for restarts, secrets included.
+  ///
+  /// It is empty for a source that stores only what [TeamConfigs#check] has accepted. The limits
+  /// are then not checked again, so that lowering one removes nothing that runs.
+  Optional<Path> lastValidFolder();
 
-    /// Rewrites why one of the last [#documents] was rejected, before that is logged or shown.
-    default String describe(TeamDocument document, String errors) {
-        return errors;
-    }
+  /// Rewrites why one of the last [#documents] was rejected, before that is logged or shown.
+  default String describe(TeamDocument document, String errors) {
+    return errors;
+  }
 }

@@ -1,5 +1,9 @@
 package tocsin.server.explain;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import tocsin.alert.Alert;
 import tocsin.history.Event;
 import tocsin.history.EventStore;
@@ -11,45 +15,40 @@ import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
 import tocsin.pipeline.Explanation;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-
 /// A member that has nothing but a history.
 public record HistoryOnly(EventStore history, Instant now) implements ExplainSource {
-    HistoryOnly(EventStore history) {
-        this(history, Instant.EPOCH);
-    }
+  HistoryOnly(EventStore history) {
+    this(history, Instant.EPOCH);
+  }
 
-    @Override
-    public List<String> synchronize() {
-        return List.of();
-    }
+  @Override
+  public List<String> synchronize() {
+    return List.of();
+  }
 
-    @Override
-    public Optional<Explanation> explain(
-            Fingerprint alert, List<Event> events, Optional<Scope> scope) {
-        return Optional.empty();
-    }
+  @Override
+  public Optional<Explanation> explain(
+      Fingerprint alert, List<Event> events, Optional<Scope> scope) {
+    return Optional.empty();
+  }
 
-    @Override
-    public List<Alert> alerts() {
-        return List.of();
-    }
+  @Override
+  public List<Alert> alerts() {
+    return List.of();
+  }
 
-    @Override
-    public List<Labels> labels(Set<Fingerprint> alerts) {
-        return List.of();
-    }
+  @Override
+  public List<Labels> labels(Set<Fingerprint> alerts) {
+    return List.of();
+  }
 
-    @Override
-    public boolean discards(String receiver) {
-        return false;
-    }
+  @Override
+  public boolean discards(String receiver) {
+    return false;
+  }
 
-    @Override
-    public MemoryPool memory() {
-        return MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
-    }
+  @Override
+  public MemoryPool memory() {
+    return MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
+  }
 }

@@ -1,5 +1,11 @@
 package tocsin.server.ui;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
@@ -64,130 +70,119 @@ import tocsin.server.ui.status.ShadowPage;
 import tocsin.server.ui.status.StatusPages;
 import tocsin.server.ui.status.TeamsPage;
 
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-
 /// All pages, as resources for the HTTP server.
 public final class UserInterface {
-    private UserInterface() {}
+  private UserInterface() {}
 
-    /// What the pages read and change.
-    ///
-    /// @param received the notifications of the built-in receiver, newest first
-    /// @param matchers parses a list of matchers, or throws IllegalArgumentException
-    /// @param teamNames empty if the configuration has no teams
-    /// @param problems for the banner
-    public record Ports(
-            Alerting alerting,
-            Optional<ShadowMode> shadow,
-            Supplier<ClusterStatus> cluster,
-            Supplier<List<PeerProgress>> peers,
-            Supplier<List<String>> unreachablePeers,
-            RuleStatusService rules,
-            Supplier<SourceReport> sources,
-            ReplayPage.Replaying replaying,
-            Queries queries,
-            ExplainService explain,
-            AckService acks,
-            Supplier<Route> routes,
-            Supplier<List<Received>> received,
-            OutboxService outbox,
-            Function<String, List<Matcher>> matchers,
-            Build build,
-            SilenceService silences,
-            NotebookStore notebooks,
-            TeamStatus teams,
-            Supplier<Optional<TeamPicker.Teams>> teamNames,
-            ProblemService problems,
-            Submissions submissions) {}
+  /// What the pages read and change.
+  ///
+  /// @param received the notifications of the built-in receiver, newest first
+  /// @param matchers parses a list of matchers, or throws IllegalArgumentException
+  /// @param teamNames empty if the configuration has no teams
+  /// @param problems for the banner
+  public record Ports(
+      Alerting alerting,
+      Optional<ShadowMode> shadow,
+      Supplier<ClusterStatus> cluster,
+      Supplier<List<PeerProgress>> peers,
+      Supplier<List<String>> unreachablePeers,
+      RuleStatusService rules,
+      Supplier<SourceReport> sources,
+      ReplayPage.Replaying replaying,
+      Queries queries,
+      ExplainService explain,
+      AckService acks,
+      Supplier<Route> routes,
+      Supplier<List<Received>> received,
+      OutboxService outbox,
+      Function<String, List<Matcher>> matchers,
+      Build build,
+      SilenceService silences,
+      NotebookStore notebooks,
+      TeamStatus teams,
+      Supplier<Optional<TeamPicker.Teams>> teamNames,
+      ProblemService problems,
+      Submissions submissions) {}
 
-    /// Creates the pages, with that of shadow mode for rules.
-    public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
-        return pages(ports, shadowRules, Optional.empty(), Optional.empty());
-    }
+  /// Creates the pages, with that of shadow mode for rules.
+  public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
+    return pages(ports, shadowRules, Optional.empty(), Optional.empty());
+  }
 
-    /// Creates the pages, with the rule editor if the configuration API is enabled.
-    public static List<Object> pages(
-            Ports ports,
-            Optional<RuleShadow> shadowRules,
-            Optional<RuleEditor> editor,
-            Optional<OnCallPage.Ports> onCall) {
-        var assets = new Assets();
-        var matchers = new TypedMatchers(ports.matchers());
-        Supplier<ClusterOverview> cluster =
-                () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
+  /// Creates the pages, with the rule editor if the configuration API is enabled.
+  public static List<Object> pages(
+      Ports ports,
+      Optional<RuleShadow> shadowRules,
+      Optional<RuleEditor> editor,
+      Optional<OnCallPage.Ports> onCall) {
+    var assets = new Assets();
+    var matchers = new TypedMatchers(ports.matchers());
+    Supplier<ClusterOverview> cluster =
+        () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
 
-        var snapshots = new Snapshots(ports.alerting(), ports.acks());
-        var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
-        var render =
-                new Rendering(
-                        assets,
-                        new Banner(ports.problems()::within),
-                        picker,
-                        editor.isPresent(),
-                        () -> onCall.filter(OnCallPage.Ports::isConfigured).isPresent());
-        var finder = new AlertFinder(snapshots, matchers, ports.outbox());
-        var alertRules = new AlertRules(ports.rules(), ports.queries());
-        var optional = new ArrayList<Object>();
-        editor.ifPresent(each -> optional.addAll(each.pages(ports.alerting()::now, render)));
-        onCall.ifPresent(each -> optional.add(new OnCallPage(each, ports.outbox(), render)));
-        return joined(
-                optional,
-                assets,
-                new BannerPage(ports.problems(), render),
-                new TeamNarrowing(picker),
-                new FormsOnce(ports.submissions(), render),
-                new TeamChoicePage(picker, render),
-                new ApiPage(render),
-                new ManualPages(render),
-                new RunbooksPage(render),
-                new ShadowPage(ports.shadow(), ports.alerting(), render),
-                new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
-                new AlertsPage(finder, render),
-                new AlertPage(snapshots, alertRules, render),
-                new CompletionsResource(snapshots),
-                new ActionPage(
-                        new MessageActions(ports.alerting(), ports.acks(), ports.routes()),
-                        snapshots,
-                        render),
-                new AcksPage(ports.acks(), finder, render),
-                new RecurringPage(ports.silences(), ports.alerting(), finder, render),
-                new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
-                new NotebooksPage(
-                        new ScopedNotebooks(ports.notebooks()),
-                        snapshots,
-                        alertRules,
-                        ports.alerting()::now,
-                        render),
-                new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
-                new SourcesPage(ports.sources(), ports.alerting()::now, render),
-                new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
-                new ReplayPage(ports.replaying(), ports.alerting()::now, render),
-                new GraphPage(ports.queries(), ports.alerting()::now, render),
-                new AlertExplanationPage(ports.explain(), render),
-                new ExplainPage(ports.explain(), matchers, render),
-                new HistoryPage(ports.explain().source(), matchers, render),
-                new NoisePage(ports.explain().source(), render),
-                new RoutesPage(ports.routes(), matchers, ports.explain().source(), render),
-                new TeamsPage(ports.teams(), ports.alerting()::now, render),
-                new ReceiverPage(ports.outbox(), render),
-                new StatusPages(
-                        ports.alerting(),
-                        () ->
-                                cluster.get()
-                                        .with(ports.peers().get(), ports.unreachablePeers().get()),
-                        ports.outbox(),
-                        ports.received(),
-                        ports.build(),
-                        snapshots,
-                        render));
-    }
+    var snapshots = new Snapshots(ports.alerting(), ports.acks());
+    var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
+    var render =
+        new Rendering(
+            assets,
+            new Banner(ports.problems()::within),
+            picker,
+            editor.isPresent(),
+            () -> onCall.filter(OnCallPage.Ports::isConfigured).isPresent());
+    var finder = new AlertFinder(snapshots, matchers, ports.outbox());
+    var alertRules = new AlertRules(ports.rules(), ports.queries());
+    var optional = new ArrayList<Object>();
+    editor.ifPresent(each -> optional.addAll(each.pages(ports.alerting()::now, render)));
+    onCall.ifPresent(each -> optional.add(new OnCallPage(each, ports.outbox(), render)));
+    return joined(
+        optional,
+        assets,
+        new BannerPage(ports.problems(), render),
+        new TeamNarrowing(picker),
+        new FormsOnce(ports.submissions(), render),
+        new TeamChoicePage(picker, render),
+        new ApiPage(render),
+        new ManualPages(render),
+        new RunbooksPage(render),
+        new ShadowPage(ports.shadow(), ports.alerting(), render),
+        new ShadowRulesPage(shadowRules, ports.alerting()::now, render),
+        new AlertsPage(finder, render),
+        new AlertPage(snapshots, alertRules, render),
+        new CompletionsResource(snapshots),
+        new ActionPage(
+            new MessageActions(ports.alerting(), ports.acks(), ports.routes()), snapshots, render),
+        new AcksPage(ports.acks(), finder, render),
+        new RecurringPage(ports.silences(), ports.alerting(), finder, render),
+        new SilencesPage(ports.alerting(), ports.silences()::settings, finder, render),
+        new NotebooksPage(
+            new ScopedNotebooks(ports.notebooks()),
+            snapshots,
+            alertRules,
+            ports.alerting()::now,
+            render),
+        new RulesPage(ports.rules(), ports.queries(), ports.alerting()::now, render),
+        new SourcesPage(ports.sources(), ports.alerting()::now, render),
+        new EvaluationsPage(ports.rules(), ports.alerting()::now, render),
+        new ReplayPage(ports.replaying(), ports.alerting()::now, render),
+        new GraphPage(ports.queries(), ports.alerting()::now, render),
+        new AlertExplanationPage(ports.explain(), render),
+        new ExplainPage(ports.explain(), matchers, render),
+        new HistoryPage(ports.explain().source(), matchers, render),
+        new NoisePage(ports.explain().source(), render),
+        new RoutesPage(ports.routes(), matchers, ports.explain().source(), render),
+        new TeamsPage(ports.teams(), ports.alerting()::now, render),
+        new ReceiverPage(ports.outbox(), render),
+        new StatusPages(
+            ports.alerting(),
+            () -> cluster.get().with(ports.peers().get(), ports.unreachablePeers().get()),
+            ports.outbox(),
+            ports.received(),
+            ports.build(),
+            snapshots,
+            render));
+  }
 
-    private static List<Object> joined(List<Object> optional, Object... always) {
-        return Stream.concat(Stream.of(always), optional.stream()).toList();
-    }
+  private static List<Object> joined(List<Object> optional, Object... always) {
+    return Stream.concat(Stream.of(always), optional.stream()).toList();
+  }
 }

@@ -1,5 +1,10 @@
 package tocsin.server.ui;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import tocsin.history.EventStore;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
@@ -8,34 +13,28 @@ import tocsin.server.explain.ExplainService;
 import tocsin.server.explain.HistoryOnly;
 import tocsin.server.explain.RuleSource;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
-
 /// A member without alerts, rules or history. The server's tests cover the pages that use it.
 final class EmptyExplainSource implements RuleSource {
-    static ExplainService service() {
-        return new ExplainService(
-                new HistoryOnly(history(), FakeAlerting.NOW), new EmptyExplainSource());
-    }
+  static ExplainService service() {
+    return new ExplainService(
+        new HistoryOnly(history(), FakeAlerting.NOW), new EmptyExplainSource());
+  }
 
-    static EventStore history() {
-        try {
-            return EventStore.read(Path.of("no-history"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+  static EventStore history() {
+    try {
+      return EventStore.read(Path.of("no-history"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
+  }
 
-    @Override
-    public List<RuleGroupView> groups() {
-        return List.of();
-    }
+  @Override
+  public List<RuleGroupView> groups() {
+    return List.of();
+  }
 
-    @Override
-    public List<RuleSource.Value> query(RuleGroupSpec group, String expression, Instant at) {
-        return List.of();
-    }
+  @Override
+  public List<RuleSource.Value> query(RuleGroupSpec group, String expression, Instant at) {
+    return List.of();
+  }
 }

@@ -1,5 +1,8 @@
 package tocsin.server.ui;
 
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.RuleFile;
@@ -14,65 +17,59 @@ import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.ReplayRequest;
 import tocsin.yaml.Problems;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-
 /// Replays one rule file without samples or routing.
 public final class FakeMaking implements ReplayResource.ReplayFactory {
-    public static final String FILE = "/etc/rules/<b>.yml";
-    public static final String RUNS =
-            "groups: [{name: g, rules: [{alert: Always, expr: vector(time()) > 1767600000}]}]";
+  public static final String FILE = "/etc/rules/<b>.yml";
+  public static final String RUNS =
+      "groups: [{name: g, rules: [{alert: Always, expr: vector(time()) > 1767600000}]}]";
 
-    @Override
-    public ReplayRequest of(
-            ReplayResource.ReplayRange range,
-            Optional<Replays.Rules> rules,
-            Optional<String> config) {
-        var input =
-                new Input(
-                        new MemorySeries(),
-                        new Recording(EmptyExplainSource.history(), Set.of("Always")),
-                        range.from(),
-                        range.to(),
-                        range.night(),
-                        EngineOptions.SERVER,
-                        Engine.Limits.SERVER,
-                        () -> 0);
-        return new ReplayRequest(
-                input,
-                change(rules.map(Replays.Rules::text).orElse(RUNS)),
-                Optional.of(change(RUNS)),
-                rules,
-                config,
-                0,
-                Optional.empty());
-    }
+  @Override
+  public ReplayRequest of(
+      ReplayResource.ReplayRange range, Optional<Replays.Rules> rules, Optional<String> config) {
+    var input =
+        new Input(
+            new MemorySeries(),
+            new Recording(EmptyExplainSource.history(), Set.of("Always")),
+            range.from(),
+            range.to(),
+            range.night(),
+            EngineOptions.SERVER,
+            Engine.Limits.SERVER,
+            () -> 0);
+    return new ReplayRequest(
+        input,
+        change(rules.map(Replays.Rules::text).orElse(RUNS)),
+        Optional.of(change(RUNS)),
+        rules,
+        config,
+        0,
+        Optional.empty());
+  }
 
-    private static Change change(String text) {
-        var problems = new Problems();
-        List<RuleGroupSpec> groups = RuleFile.read(FILE, text, _ -> {}, problems);
-        if (!problems.isEmpty()) {
-            throw new IllegalArgumentException(problems.report());
-        }
-        return new Change(groups, RuleSettings.defaults("http://x"), Optional.empty());
+  private static Change change(String text) {
+    var problems = new Problems();
+    List<RuleGroupSpec> groups = RuleFile.read(FILE, text, _ -> {}, problems);
+    if (!problems.isEmpty()) {
+      throw new IllegalArgumentException(problems.report());
     }
+    return new Change(groups, RuleSettings.defaults("http://x"), Optional.empty());
+  }
 
-    @Override
-    public List<String> files() {
-        return List.of(FILE);
-    }
+  @Override
+  public List<String> files() {
+    return List.of(FILE);
+  }
 
-    @Override
-    public Optional<String> fileOf(String alertName) {
-        return Optional.of(FILE).filter(_ -> alertName.equals("Always"));
-    }
+  @Override
+  public Optional<String> fileOf(String alertName) {
+    return Optional.of(FILE).filter(_ -> alertName.equals("Always"));
+  }
 
-    @Override
-    public String text(String file) {
-        if (!file.equals(FILE)) {
-            throw new IllegalArgumentException("no rule file " + file + " is loaded");
-        }
-        return RUNS;
+  @Override
+  public String text(String file) {
+    if (!file.equals(FILE)) {
+      throw new IllegalArgumentException("no rule file " + file + " is loaded");
     }
+    return RUNS;
+  }
 }

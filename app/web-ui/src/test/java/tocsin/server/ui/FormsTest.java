@@ -2,15 +2,6 @@ package tocsin.server.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
-import tocsin.alert.Alert;
-import tocsin.integration.AlertReference;
-import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.FakeAlerting;
-
 import java.net.URLEncoder;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -23,210 +14,205 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tocsin.alert.Alert;
+import tocsin.integration.AlertReference;
+import tocsin.labels.Labels;
+import tocsin.server.api.alertmanager.FakeAlerting;
 
 /// What all forms share, with second taps and second users.
 class FormsTest {
-    private static final String SILENCE = "/silences/" + FakeAlerting.ID;
-    private static final Instant NOW = FakeAlerting.NOW;
+  private static final String SILENCE = "/silences/" + FakeAlerting.ID;
+  private static final Instant NOW = FakeAlerting.NOW;
 
-    private final Site site = new Site();
+  private final Site site = new Site();
 
-    @BeforeEach
-    void start() throws Exception {
-        site.start();
-        post("/silences/new", "filter=a%3Db&createdBy=ana&comment=first&duration=1.5h");
+  @BeforeEach
+  void start() throws Exception {
+    site.start();
+    post("/silences/new", "filter=a%3Db&createdBy=ana&comment=first&duration=1.5h");
+  }
+
+  @AfterEach
+  void stop() {
+    site.close();
+  }
+
+  private HttpResponse<String> post(String path, String form) {
+    try {
+      return site.post(path, form, "Sec-Fetch-Site", "same-origin");
+    } catch (Exception e) {
+      throw new AssertionError(e);
     }
+  }
 
-    @AfterEach
-    void stop() {
-        site.close();
-    }
+  private String field(String page, String name) {
+    String value =
+        Pattern.compile("name=\"" + name + "\" value=\"([^\"]*)")
+            .matcher(page)
+            .results()
+            .findFirst()
+            .orElseThrow()
+            .group(1);
+    return name + "=" + URLEncoder.encode(value.replace("&amp;", "&"), StandardCharsets.UTF_8);
+  }
 
-    private HttpResponse<String> post(String path, String form) {
-        try {
-            return site.post(path, form, "Sec-Fetch-Site", "same-origin");
-        } catch (Exception e) {
-            throw new AssertionError(e);
+  private Duration length() {
+    return Duration.between(NOW, site.alerting.silences.get(FakeAlerting.ID).endsAt());
+  }
+
+  private Alert fire(String name, String severity, int minutesAgo) {
+    Instant start = NOW.minusSeconds(60L * minutesAgo);
+    var alert =
+        new Alert(
+            Labels.of("alertname", name, "severity", severity),
+            Labels.EMPTY,
+            start,
+            NOW.plusSeconds(600),
+            start,
+            "",
+            false);
+    site.alerting.alerts.add(alert);
+    return alert;
+  }
+
+  @Test
+  void everyFormThatChangesSomethingNamesItsPage() throws Exception {
+    int checked = 0;
+    try (var files =
+        Files.newDirectoryStream(Path.of("src/main/resources/tocsin/server/ui"), "*.mustache")) {
+      for (Path file : files) {
+        for (var form :
+            Pattern.compile("(?s)<form [^\n]*?method=\"post\".*?</form>")
+                .matcher(Files.readString(file))
+                .results()
+                .toList()) {
+          // Picking a team and logging out can be repeated.
+          if (!form.group().contains("{{root}}scope\"") && !form.group().contains("-/logout")) {
+            assertThat(form.group()).as("%s", file).contains("{{>once}}");
+            checked++;
+          }
         }
+      }
     }
+    assertThat(checked).isGreaterThan(20);
+  }
 
-    private String field(String page, String name) {
-        String value =
-                Pattern.compile("name=\"" + name + "\" value=\"([^\"]*)")
-                        .matcher(page)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1);
-        return name + "=" + URLEncoder.encode(value.replace("&amp;", "&"), StandardCharsets.UTF_8);
-    }
-
-    private Duration length() {
-        return Duration.between(NOW, site.alerting.silences.get(FakeAlerting.ID).endsAt());
-    }
-
-    private Alert fire(String name, String severity, int minutesAgo) {
-        Instant start = NOW.minusSeconds(60L * minutesAgo);
-        var alert =
-                new Alert(
-                        Labels.of("alertname", name, "severity", severity),
-                        Labels.EMPTY,
-                        start,
-                        NOW.plusSeconds(600),
-                        start,
-                        "",
-                        false);
-        site.alerting.alerts.add(alert);
-        return alert;
-    }
-
-    @Test
-    void everyFormThatChangesSomethingNamesItsPage() throws Exception {
-        int checked = 0;
-        try (var files =
-                Files.newDirectoryStream(
-                        Path.of("src/main/resources/tocsin/server/ui"), "*.mustache")) {
-            for (Path file : files) {
-                for (var form :
-                        Pattern.compile("(?s)<form [^\n]*?method=\"post\".*?</form>")
-                                .matcher(Files.readString(file))
-                                .results()
-                                .toList()) {
-                    // Picking a team and logging out can be repeated.
-                    if (!form.group().contains("{{root}}scope\"")
-                            && !form.group().contains("-/logout")) {
-                        assertThat(form.group()).as("%s", file).contains("{{>once}}");
-                        checked++;
-                    }
-                }
-            }
+  /// A plain redirect would count as a refusal, so that a copy of the form would act again.
+  @Test
+  void everyFormThatActsRespondsWithANotice() throws Exception {
+    try (var files = Files.walk(Path.of("src/main/java"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith("Page.java")).toList()) {
+        String source = Files.readString(file);
+        if (source.contains("@POST") && !file.endsWith("TeamChoicePage.java")) {
+          assertThat(source).as("%s", file).doesNotContain("Rendering.redirect", "status(303)");
         }
-        assertThat(checked).isGreaterThan(20);
+      }
     }
+  }
 
-    /// A plain redirect would count as a refusal, so that a copy of the form would act again.
-    @Test
-    void everyFormThatActsRespondsWithANotice() throws Exception {
-        try (var files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(each -> each.toString().endsWith("Page.java")).toList()) {
-                String source = Files.readString(file);
-                if (source.contains("@POST") && !file.endsWith("TeamChoicePage.java")) {
-                    assertThat(source)
-                            .as("%s", file)
-                            .doesNotContain("Rendering.redirect", "status(303)");
-                }
-            }
-        }
+  @Test
+  void overlappingCopiesActOnceAndANewPageActsAgain() throws Exception {
+    String form = field(site.get(SILENCE).body(), "page-id") + "&by=1h";
+    List<HttpResponse<String>> copies =
+        IntStream.range(0, 8)
+            .boxed()
+            .gather(Gatherers.mapConcurrent(8, _ -> post(SILENCE + "/extend", form)))
+            .toList();
+
+    assertThat(length()).isEqualTo(Duration.ofMinutes(150));
+    for (HttpResponse<String> copy : copies) {
+      assertThat(site.follow(copy)).contains("Extended the silence of a=&quot;b&quot; until");
     }
+    post(SILENCE + "/extend", field(site.get(SILENCE).body(), "page-id") + "&by=1h");
+    assertThat(length()).isEqualTo(Duration.ofMinutes(210));
+  }
 
-    @Test
-    void overlappingCopiesActOnceAndANewPageActsAgain() throws Exception {
-        String form = field(site.get(SILENCE).body(), "page-id") + "&by=1h";
-        List<HttpResponse<String>> copies =
-                IntStream.range(0, 8)
-                        .boxed()
-                        .gather(Gatherers.mapConcurrent(8, _ -> post(SILENCE + "/extend", form)))
-                        .toList();
+  @Test
+  void aRefusedFormMayBeSentAgain() {
+    String form = "page-id=1&by=1h";
+    var silence = site.alerting.silences.remove(FakeAlerting.ID);
+    assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(404);
+    site.alerting.silences.put(FakeAlerting.ID, silence);
+    assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(303);
+  }
 
-        assertThat(length()).isEqualTo(Duration.ofMinutes(150));
-        for (HttpResponse<String> copy : copies) {
-            assertThat(site.follow(copy)).contains("Extended the silence of a=&quot;b&quot; until");
-        }
-        post(SILENCE + "/extend", field(site.get(SILENCE).body(), "page-id") + "&by=1h");
-        assertThat(length()).isEqualTo(Duration.ofMinutes(210));
-    }
+  @Test
+  void aStaleEditKeepsTheDraftAndTheColleaguesEnd() throws Exception {
+    String draft = "filter=a%3Db&createdBy=ana&comment=OPS-12&";
+    String opened = site.get(SILENCE + "/edit").body();
+    post(SILENCE + "/extend", "by=4h");
 
-    @Test
-    void aRefusedFormMayBeSentAgain() {
-        String form = "page-id=1&by=1h";
-        var silence = site.alerting.silences.remove(FakeAlerting.ID);
-        assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(404);
-        site.alerting.silences.put(FakeAlerting.ID, silence);
-        assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(303);
-    }
+    var refused =
+        post(SILENCE + "/edit", draft + field(opened, "version") + "&" + field(opened, "ends"));
+    assertThat(refused.statusCode()).isEqualTo(409);
+    assertThat(refused.body()).contains("Nothing was saved", "<dt>End</dt>", "OPS-12");
+    post(
+        SILENCE + "/edit",
+        draft + field(refused.body(), "version") + "&" + field(refused.body(), "ends"));
+    assertThat(length()).isEqualTo(Duration.ofMinutes(330));
+    assertThat(site.alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("OPS-12");
+  }
 
-    @Test
-    void aStaleEditKeepsTheDraftAndTheColleaguesEnd() throws Exception {
-        String draft = "filter=a%3Db&createdBy=ana&comment=OPS-12&";
-        String opened = site.get(SILENCE + "/edit").body();
-        post(SILENCE + "/extend", "by=4h");
+  @Test
+  void aStaleEditBringsBackNoRecurringSilence() throws Exception {
+    String draft =
+        "name=backup&filter=a%3Db&createdBy=ana&comment=kept&schedule=-+weekdays:+[monday]";
+    assertThat(post("/recurring-silences", draft).statusCode()).isEqualTo(303);
+    String version = field(site.get("/recurring-silences/backup/edit").body(), "version");
+    post("/recurring-silences/backup/delete", "");
 
-        var refused =
-                post(
-                        SILENCE + "/edit",
-                        draft + field(opened, "version") + "&" + field(opened, "ends"));
-        assertThat(refused.statusCode()).isEqualTo(409);
-        assertThat(refused.body()).contains("Nothing was saved", "<dt>End</dt>", "OPS-12");
-        post(
-                SILENCE + "/edit",
-                draft + field(refused.body(), "version") + "&" + field(refused.body(), "ends"));
-        assertThat(length()).isEqualTo(Duration.ofMinutes(330));
-        assertThat(site.alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("OPS-12");
-    }
+    assertThat(post("/recurring-silences", draft + "&replace=true&" + version).body())
+        .contains("Nothing was saved", "deleted", ">kept<");
+    assertThat(site.get("/recurring-silences").body()).contains("No recurring silences");
+  }
 
-    @Test
-    void aStaleEditBringsBackNoRecurringSilence() throws Exception {
-        String draft =
-                "name=backup&filter=a%3Db&createdBy=ana&comment=kept&schedule=-+weekdays:+[monday]";
-        assertThat(post("/recurring-silences", draft).statusCode()).isEqualTo(303);
-        String version = field(site.get("/recurring-silences/backup/edit").body(), "version");
-        post("/recurring-silences/backup/delete", "");
+  @Test
+  void aColleaguesAcknowledgementStays() throws Exception {
+    Alert hers = fire("CartSlow", "critical", 5);
+    Alert other = fire("CartErrors", "critical", 5);
+    String link =
+        "/actions/acknowledge?alerts="
+            + new AlertReference.Listed(
+                    Set.of(hers.fingerprint(), other.fingerprint()), NOW.toEpochMilli())
+                .encode();
+    String own = "/alerts/" + hers.fingerprint() + "/acknowledgement";
+    post(own, "createdBy=Ana&comment=dump+running&duration=7d");
 
-        assertThat(post("/recurring-silences", draft + "&replace=true&" + version).body())
-                .contains("Nothing was saved", "deleted", ">kept<");
-        assertThat(site.get("/recurring-silences").body()).contains("No recurring silences");
-    }
+    assertThat(site.follow(post(own, "createdBy=Max")))
+        .contains("Nothing was changed", "stays acknowledged by Ana");
+    assertThat(site.follow(post(link, "createdBy=Max&duration=1m")))
+        .contains("1 alert acknowledged", "CartSlow stays acknowledged by Ana", "dump running");
+    assertThat(post(own, "createdBy=Max&comment=typed&duration=60d").body())
+        .contains("at most 30d", "value=\"typed\"");
+  }
 
-    @Test
-    void aColleaguesAcknowledgementStays() throws Exception {
-        Alert hers = fire("CartSlow", "critical", 5);
-        Alert other = fire("CartErrors", "critical", 5);
-        String link =
-                "/actions/acknowledge?alerts="
-                        + new AlertReference.Listed(
-                                        Set.of(hers.fingerprint(), other.fingerprint()),
-                                        NOW.toEpochMilli())
-                                .encode();
-        String own = "/alerts/" + hers.fingerprint() + "/acknowledgement";
-        post(own, "createdBy=Ana&comment=dump+running&duration=7d");
+  @Test
+  void aLinkLeavesALaterIncidentAloneUnlessItHasNoTime() throws Exception {
+    Alert again = fire("ReplicaLag", "critical", 5);
+    String link = "/actions/acknowledge?alerts=";
+    String old =
+        new AlertReference.Listed(
+                Set.of(again.fingerprint()), NOW.minusSeconds(3600).toEpochMilli())
+            .encode();
 
-        assertThat(site.follow(post(own, "createdBy=Max")))
-                .contains("Nothing was changed", "stays acknowledged by Ana");
-        assertThat(site.follow(post(link, "createdBy=Max&duration=1m")))
-                .contains(
-                        "1 alert acknowledged",
-                        "CartSlow stays acknowledged by Ana",
-                        "dump running");
-        assertThat(post(own, "createdBy=Max&comment=typed&duration=60d").body())
-                .contains("at most 30d", "value=\"typed\"");
-    }
+    assertThat(post(link + old, "createdBy=ana&duration=1h").body())
+        .contains("has ended, and a new one is firing")
+        .doesNotContain("<form id=\"action\"");
+    assertThat(post(link + "f." + again.fingerprint(), "createdBy=ana&duration=1h").statusCode())
+        .isEqualTo(303);
+  }
 
-    @Test
-    void aLinkLeavesALaterIncidentAloneUnlessItHasNoTime() throws Exception {
-        Alert again = fire("ReplicaLag", "critical", 5);
-        String link = "/actions/acknowledge?alerts=";
-        String old =
-                new AlertReference.Listed(
-                                Set.of(again.fingerprint()), NOW.minusSeconds(3600).toEpochMilli())
-                        .encode();
-
-        assertThat(post(link + old, "createdBy=ana&duration=1h").body())
-                .contains("has ended, and a new one is firing")
-                .doesNotContain("<form id=\"action\"");
-        assertThat(
-                        post(link + "f." + again.fingerprint(), "createdBy=ana&duration=1h")
-                                .statusCode())
-                .isEqualTo(303);
-    }
-
-    @Test
-    void alertsAreListedInTheOrderOfMessages() throws Exception {
-        fire("First", "critical", 50);
-        fire("Fourth", "urgent", 40);
-        fire("Fifth", "none", 30);
-        fire("Third", "error", 20);
-        fire("Second", "major", 25);
-        assertThat(site.get("/?view=table").body().split("id=\"items\"")[1])
-                .containsSubsequence("First", "Second", "Third", "Fourth", "Fifth");
-    }
+  @Test
+  void alertsAreListedInTheOrderOfMessages() throws Exception {
+    fire("First", "critical", 50);
+    fire("Fourth", "urgent", 40);
+    fire("Fifth", "none", 30);
+    fire("Third", "error", 20);
+    fire("Second", "major", 25);
+    assertThat(site.get("/?view=table").body().split("id=\"items\"")[1])
+        .containsSubsequence("First", "Second", "Third", "Fourth", "Fifth");
+  }
 }

@@ -2,68 +2,61 @@ package tocsin.server.ui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.http.HttpResponse;
+import java.time.Instant;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-
 import tocsin.labels.Labels;
 import tocsin.problem.Absence;
 import tocsin.problem.ListedProblem;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
 
-import java.net.http.HttpResponse;
-import java.time.Instant;
-import java.util.Optional;
-
 /// The banner, and the page with its details.
 class HealthPageTest {
-    @AutoClose private final Site site = new Site();
+  @AutoClose private final Site site = new Site();
 
-    @BeforeEach
-    void start() throws Exception {
-        site.start();
+  @BeforeEach
+  void start() throws Exception {
+    site.start();
+  }
+
+  private void list(Problem problem, Optional<Absence> absence) {
+    site.problems.add(new ListedProblem(problem, Instant.EPOCH, Optional.empty(), absence));
+  }
+
+  @Test
+  void aThousandFailingReceiversKeepThePageSmallAndShowThoseWithAnAlarm() throws Exception {
+    for (int i = 0; i < 1000; i++) {
+      Problem.State state = i == 700 ? Problem.State.FIRING : Problem.State.PENDING;
+      Labels subject = Labels.of("receiver", "r" + i);
+      list(
+          new Problem(
+              ProblemKind.RECEIVER_FAILING, subject, state, "r" + i + " fails", "Check it."),
+          Optional.empty());
     }
+    assertThat(site.get("/banner").body())
+        .contains("r700 fails (and 999 more)", "980 more of this kind")
+        .doesNotContain("Retire")
+        .hasSizeLessThan(20_000);
+  }
 
-    private void list(Problem problem, Optional<Absence> absence) {
-        site.problems.add(new ListedProblem(problem, Instant.EPOCH, Optional.empty(), absence));
-    }
+  @Test
+  void aButtonRetiresADeadSenderOnce() throws Exception {
+    ProblemKind kind = ProblemKind.WATCHDOG_EXPIRED;
+    var absence =
+        Absence.of(kind, Labels.of("site", "eu"), Instant.EPOCH, Labels.EMPTY, "<eu> is gone");
+    list(absence.problem(kind, Problem.State.FIRING, "Check it."), Optional.of(absence));
 
-    @Test
-    void aThousandFailingReceiversKeepThePageSmallAndShowThoseWithAnAlarm() throws Exception {
-        for (int i = 0; i < 1000; i++) {
-            Problem.State state = i == 700 ? Problem.State.FIRING : Problem.State.PENDING;
-            Labels subject = Labels.of("receiver", "r" + i);
-            list(
-                    new Problem(
-                            ProblemKind.RECEIVER_FAILING,
-                            subject,
-                            state,
-                            "r" + i + " fails",
-                            "Check it."),
-                    Optional.empty());
-        }
-        assertThat(site.get("/banner").body())
-                .contains("r700 fails (and 999 more)", "980 more of this kind")
-                .doesNotContain("Retire")
-                .hasSizeLessThan(20_000);
-    }
+    assertThat(site.get("/banner").body()).contains("value=\"" + absence.id() + "\">Retire");
+    assertThat(site.follow(retire(absence)))
+        .contains("Retired: &lt;eu&gt; is gone", "No problems found");
+    assertThat(retire(absence).statusCode()).isEqualTo(404);
+  }
 
-    @Test
-    void aButtonRetiresADeadSenderOnce() throws Exception {
-        ProblemKind kind = ProblemKind.WATCHDOG_EXPIRED;
-        var absence =
-                Absence.of(
-                        kind, Labels.of("site", "eu"), Instant.EPOCH, Labels.EMPTY, "<eu> is gone");
-        list(absence.problem(kind, Problem.State.FIRING, "Check it."), Optional.of(absence));
-
-        assertThat(site.get("/banner").body()).contains("value=\"" + absence.id() + "\">Retire");
-        assertThat(site.follow(retire(absence)))
-                .contains("Retired: &lt;eu&gt; is gone", "No problems found");
-        assertThat(retire(absence).statusCode()).isEqualTo(404);
-    }
-
-    private HttpResponse<String> retire(Absence absence) throws Exception {
-        return site.post("/banner", "id=" + absence.id(), "Sec-Fetch-Site", "same-origin");
-    }
+  private HttpResponse<String> retire(Absence absence) throws Exception {
+    return site.post("/banner", "id=" + absence.id(), "Sec-Fetch-Site", "same-origin");
+  }
 }

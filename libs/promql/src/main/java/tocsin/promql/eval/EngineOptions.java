@@ -1,9 +1,8 @@
 package tocsin.promql.eval;
 
-import tocsin.promql.parse.ParserOptions;
-
 import java.time.Duration;
 import java.util.function.Supplier;
+import tocsin.promql.parse.ParserOptions;
 
 /// How an engine evaluates, by Prometheus's flags.
 ///
@@ -14,29 +13,24 @@ import java.util.function.Supplier;
 /// @param startTimestamps `use-start-timestamps`
 /// @param typeAndUnitLabels `type-and-unit-labels`
 public record EngineOptions(
-        ParserOptions parser,
-        Duration lookback,
-        Supplier<Duration> subqueryStep,
-        boolean delayedNameRemoval,
-        boolean startTimestamps,
-        boolean typeAndUnitLabels) {
-    /// The server's defaults.
-    public static final EngineOptions SERVER =
-            new EngineOptions(
-                    ParserOptions.SERVER,
-                    Duration.ofMinutes(5),
-                    () -> Duration.ofMinutes(1),
-                    false,
-                    false,
-                    false);
+    ParserOptions parser,
+    Duration lookback,
+    Supplier<Duration> subqueryStep,
+    boolean delayedNameRemoval,
+    boolean startTimestamps,
+    boolean typeAndUnitLabels) {
+  /// The server's defaults.
+  public static final EngineOptions SERVER =
+      new EngineOptions(
+          ParserOptions.SERVER,
+          Duration.ofMinutes(5),
+          () -> Duration.ofMinutes(1),
+          false,
+          false,
+          false);
 
-    /// What upstream's conformance scripts assume.
-    public static final EngineOptions SCRIPTS =
-            new EngineOptions(
-                    ParserOptions.ALL,
-                    Duration.ofMinutes(5),
-                    () -> Duration.ofMinutes(1),
-                    true,
-                    true,
-                    false);
+  /// What upstream's conformance scripts assume.
+  public static final EngineOptions SCRIPTS =
+      new EngineOptions(
+          ParserOptions.ALL, Duration.ofMinutes(5), () -> Duration.ofMinutes(1), true, true, false);
 }

@@ -8,6 +8,6 @@ import tocsin.labels.Labels;
 /// @param all in joins and groupings, a series that lacks one of these counts as having it
 /// @param external those that alerts get. A wrong guess could misroute an alert, so they are fewer
 public record ConstantLabels(Labels all, Labels external) {
-    /// Plain PromQL.
-    public static final ConstantLabels NONE = new ConstantLabels(Labels.EMPTY, Labels.EMPTY);
+  /// Plain PromQL.
+  public static final ConstantLabels NONE = new ConstantLabels(Labels.EMPTY, Labels.EMPTY);
 }

@@ -6,7 +6,7 @@ import tocsin.labels.Labels;
 ///
 /// @param timestamp in epoch milliseconds
 record Sample(Labels series, long timestamp, double value) {
-    Sample movedBy(long millis) {
-        return new Sample(series, timestamp + millis, value);
-    }
+  Sample movedBy(long millis) {
+    return new Sample(series, timestamp + millis, value);
+  }
 }

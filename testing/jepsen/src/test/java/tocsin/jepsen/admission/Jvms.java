@@ -1,11 +1,10 @@
 package tocsin.jepsen.admission;
 
-import org.junit.jupiter.api.extension.ExtendWith;
-
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// The most JVMs that an integration test runs at once: members, subcommands and builds. The test
 /// waits until the machine has room for them.
@@ -16,5 +15,5 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Admission.class)
 public @interface Jvms {
-    int value();
+  int value();
 }

@@ -2,12 +2,14 @@ package tocsin.server.cli.alert;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.server.cli.command.Arguments;
@@ -20,130 +22,124 @@ import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.AckResponse;
 
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.concurrent.Callable;
-
 /// `ack`: manages acknowledgements.
 public final class AckCommands {
-    private static final String PATH = "/acks";
-    private static final String FINGERPRINT = "[0-9a-f]{16}";
+  private static final String PATH = "/acks";
+  private static final String FINGERPRINT = "[0-9a-f]{16}";
 
-    private AckCommands() {}
+  private AckCommands() {}
 
-    public static CommandLine all(Globals globals) {
-        return new CommandLine(new CommandGroup())
-                .addSubcommand(new Add(globals))
-                .addSubcommand(new Query(globals))
-                .addSubcommand(new Remove(globals));
+  public static CommandLine all(Globals globals) {
+    return new CommandLine(new CommandGroup())
+        .addSubcommand(new Add(globals))
+        .addSubcommand(new Query(globals))
+        .addSubcommand(new Remove(globals));
+  }
+
+  /// `ack add`.
+  @Command(name = "add", description = "Acknowledge alerts, which stops repeats and escalation.")
+  static final class Add implements Callable<Integer> {
+    private final Globals globals;
+
+    @Option(
+        names = {"-a", "--author"},
+        description = "Name to record as the author.")
+    String author = System.getProperty("user.name", "");
+
+    @Option(
+        names = {"-c", "--comment"},
+        description = "Comment for other responders.")
+    String comment = "";
+
+    @Option(
+        names = {"-d", "--duration"},
+        defaultValue = "1d",
+        description = "How long the acknowledgement lasts.")
+    String duration = "1d";
+
+    @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
+    List<String> alerts = List.of();
+
+    Add(Globals globals) {
+      this.globals = globals;
     }
 
-    /// `ack add`.
-    @Command(name = "add", description = "Acknowledge alerts, which stops repeats and escalation.")
-    static final class Add implements Callable<Integer> {
-        private final Globals globals;
-
-        @Option(
-                names = {"-a", "--author"},
-                description = "Name to record as the author.")
-        String author = System.getProperty("user.name", "");
-
-        @Option(
-                names = {"-c", "--comment"},
-                description = "Comment for other responders.")
-        String comment = "";
-
-        @Option(
-                names = {"-d", "--duration"},
-                defaultValue = "1d",
-                description = "How long the acknowledgement lasts.")
-        String duration = "1d";
-
-        @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
-        List<String> alerts = List.of();
-
-        Add(Globals globals) {
-            this.globals = globals;
+    @Override
+    public Integer call() {
+      if (alerts.isEmpty()) {
+        throw new CommandException("expected a fingerprint, or matchers");
+      }
+      ObjectNode asked = Json.MAPPER.createObjectNode();
+      if (alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT)) {
+        asked.put("fingerprint", alerts.getFirst());
+      } else {
+        var matchers = asked.putArray("matchers");
+        for (Matcher each : Arguments.matchers(alerts, globals)) {
+          matchers.add(MatcherText.of(each));
         }
+      }
+      asked.put("createdBy", author).put("comment", comment).put("duration", duration);
+      print(globals, globals.own().post(PATH, asked));
+      return 0;
+    }
+  }
 
-        @Override
-        public Integer call() {
-            if (alerts.isEmpty()) {
-                throw new CommandException("expected a fingerprint, or matchers");
-            }
-            ObjectNode asked = Json.MAPPER.createObjectNode();
-            if (alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT)) {
-                asked.put("fingerprint", alerts.getFirst());
-            } else {
-                var matchers = asked.putArray("matchers");
-                for (Matcher each : Arguments.matchers(alerts, globals)) {
-                    matchers.add(MatcherText.of(each));
-                }
-            }
-            asked.put("createdBy", author).put("comment", comment).put("duration", duration);
-            print(globals, globals.own().post(PATH, asked));
-            return 0;
-        }
+  /// `ack query`.
+  @Command(name = "query", description = "List acknowledged alerts.")
+  static final class Query implements Callable<Integer> {
+    private final Globals globals;
+
+    Query(Globals globals) {
+      this.globals = globals;
     }
 
-    /// `ack query`.
-    @Command(name = "query", description = "List acknowledged alerts.")
-    static final class Query implements Callable<Integer> {
-        private final Globals globals;
+    @Override
+    public Integer call() {
+      print(globals, globals.own().get(PATH));
+      return 0;
+    }
+  }
 
-        Query(Globals globals) {
-            this.globals = globals;
-        }
+  /// `ack remove`.
+  @Command(name = "remove", description = "Remove acknowledgements.")
+  static final class Remove implements Callable<Integer> {
+    private final Globals globals;
 
-        @Override
-        public Integer call() {
-            print(globals, globals.own().get(PATH));
-            return 0;
-        }
+    @Option(
+        names = {"-a", "--author"},
+        description = "Name to record as the author.")
+    String author = System.getProperty("user.name", "");
+
+    @Parameters(arity = "1..*", description = "Fingerprints.")
+    List<String> alerts = List.of();
+
+    Remove(Globals globals) {
+      this.globals = globals;
     }
 
-    /// `ack remove`.
-    @Command(name = "remove", description = "Remove acknowledgements.")
-    static final class Remove implements Callable<Integer> {
-        private final Globals globals;
-
-        @Option(
-                names = {"-a", "--author"},
-                description = "Name to record as the author.")
-        String author = System.getProperty("user.name", "");
-
-        @Parameters(arity = "1..*", description = "Fingerprints.")
-        List<String> alerts = List.of();
-
-        Remove(Globals globals) {
-            this.globals = globals;
-        }
-
-        @Override
-        public Integer call() {
-            String by = QueryString.of(List.of(Map.entry("by", author)));
-            alerts.forEach(
-                    each -> globals.own().delete(PATH + "/" + QueryString.encode(each) + by));
-            return 0;
-        }
+    @Override
+    public Integer call() {
+      String by = QueryString.of(List.of(Map.entry("by", author)));
+      alerts.forEach(each -> globals.own().delete(PATH + "/" + QueryString.encode(each) + by));
+      return 0;
     }
+  }
 
-    private static void print(Globals globals, JsonNode acks) {
-        if (globals.wantsJson()) {
-            globals.streams().out().print(acks + "\n");
-            return;
-        }
-        var table = new Table("Fingerprint", "By", "Since", "Until", "Comment", "Labels");
-        for (AckResponse ack : TocsinApi.readAll(acks, AckResponse.class)) {
-            table.values(
-                    ack.fingerprint(),
-                    ack.createdBy(),
-                    ack.createdAt(),
-                    ack.endsAt(),
-                    ack.comment(),
-                    new TreeMap<>(ack.labels()));
-        }
-        table.print(globals.streams().out());
+  private static void print(Globals globals, JsonNode acks) {
+    if (globals.wantsJson()) {
+      globals.streams().out().print(acks + "\n");
+      return;
     }
+    var table = new Table("Fingerprint", "By", "Since", "Until", "Comment", "Labels");
+    for (AckResponse ack : TocsinApi.readAll(acks, AckResponse.class)) {
+      table.values(
+          ack.fingerprint(),
+          ack.createdBy(),
+          ack.createdAt(),
+          ack.endsAt(),
+          ack.comment(),
+          new TreeMap<>(ack.labels()));
+    }
+    table.print(globals.streams().out());
+  }
 }

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 
 /// File operations that both subcommands need.
 final class BackupFiles {
-    private BackupFiles() {}
+  private BackupFiles() {}
 
-    /// Forces a file, or the names in a directory, to disk.
-    static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
+  /// Forces a file, or the names in a directory, to disk.
+  static void sync(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path)) {
+      channel.force(true);
     }
+  }
 }

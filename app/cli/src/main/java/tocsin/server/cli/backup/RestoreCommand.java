@@ -1,18 +1,5 @@
 package tocsin.server.cli.backup;
 
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-
-import tocsin.files.FileErrors;
-import tocsin.files.PrivateFiles;
-import tocsin.server.cli.command.CommandException;
-import tocsin.server.cli.command.Globals;
-import tocsin.server.configs.HistorySchema;
-import tocsin.server.files.DataPrivacy;
-import tocsin.server.files.RestoreMarker;
-import tocsin.storage.block.BlockFolders;
-
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -23,106 +10,112 @@ import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import tocsin.files.FileErrors;
+import tocsin.files.PrivateFiles;
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.Globals;
+import tocsin.server.configs.HistorySchema;
+import tocsin.server.files.DataPrivacy;
+import tocsin.server.files.RestoreMarker;
+import tocsin.storage.block.BlockFolders;
 
 /// `restore`: unpacks an archive into an unused data directory. It never replaces data.
 @Command(name = "restore", description = "Restore an archive into an empty data directory.")
 public final class RestoreCommand implements Callable<Integer> {
-    private static final List<String> DIRECTORIES = List.of("state", "history", "samples");
+  private static final List<String> DIRECTORIES = List.of("state", "history", "samples");
 
-    private final Globals globals;
+  private final Globals globals;
 
-    @Parameters(paramLabel = "FILE", description = "An archive from tocsin backup.")
-    Path file = Path.of("");
+  @Parameters(paramLabel = "FILE", description = "An archive from tocsin backup.")
+  Path file = Path.of("");
 
-    @Option(
-            names = "--storage.path",
-            paramLabel = "DIR",
-            description = "The data directory (default: data).")
-    Path directory = Path.of("data");
+  @Option(
+      names = "--storage.path",
+      paramLabel = "DIR",
+      description = "The data directory (default: data).")
+  Path directory = Path.of("data");
 
-    @Option(names = "--dry-run", description = "Only verify the archive.")
-    boolean dryRun;
+  @Option(names = "--dry-run", description = "Only verify the archive.")
+  boolean dryRun;
 
-    public RestoreCommand(Globals globals) {
-        this.globals = globals;
+  public RestoreCommand(Globals globals) {
+    this.globals = globals;
+  }
+
+  @Override
+  public Integer call() {
+    try {
+      Manifest manifest = dryRun ? ArchiveReader.verify(file) : restore();
+      String done = dryRun ? "Verified " + file : "Restored " + file + " into " + directory;
+      globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
+      manifest
+          .missing()
+          .forEach(
+              what -> globals.streams().err().print("Warning: the archive lacks " + what + "\n"));
+      return dryRun && !manifest.missing().isEmpty() ? 1 : 0;
+    } catch (IOException e) {
+      throw new CommandException("cannot restore " + file + ": " + FileErrors.describe(e));
     }
+  }
 
-    @Override
-    public Integer call() {
-        try {
-            Manifest manifest = dryRun ? ArchiveReader.verify(file) : restore();
-            String done = dryRun ? "Verified " + file : "Restored " + file + " into " + directory;
-            globals.streams().out().print(done + " (" + manifest.summary() + ")\n");
-            manifest.missing()
-                    .forEach(what ->
-                            globals.streams()
-                                    .err()
-                                    .print("Warning: the archive lacks " + what + "\n"));
-            return dryRun && !manifest.missing().isEmpty() ? 1 : 0;
-        } catch (IOException e) {
-            throw new CommandException("cannot restore " + file + ": " + FileErrors.describe(e));
-        }
+  private Manifest restore() throws IOException {
+    for (String name : DIRECTORIES) {
+      if (Files.exists(directory.resolve(name))) {
+        throw new IOException(
+            directory
+                + " already contains data ("
+                + name
+                + "); stop its member and move the directory away");
+      }
     }
+    PrivateFiles.createFolder(directory);
+    try (FileChannel lock =
+        FileChannel.open(
+            directory.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+      if (lock.tryLock() == null) {
+        throw new IOException("another process uses " + directory);
+      }
+      return unpack(directory.resolve("restore.partial"));
+    }
+  }
 
-    private Manifest restore() throws IOException {
-        for (String name : DIRECTORIES) {
-            if (Files.exists(directory.resolve(name))) {
-                throw new IOException(
-                        directory
-                                + " already contains data ("
-                                + name
-                                + "); stop its member and move the directory away");
-            }
-        }
-        PrivateFiles.createFolder(directory);
-        try (FileChannel lock =
-                FileChannel.open(
-                        directory.resolve("lock"),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE)) {
-            if (lock.tryLock() == null) {
-                throw new IOException("another process uses " + directory);
-            }
-            return unpack(directory.resolve("restore.partial"));
-        }
+  private Manifest unpack(Path staging) throws IOException {
+    if (Files.exists(staging)) {
+      BlockFolders.remove(staging);
     }
+    Files.createDirectory(staging);
+    try {
+      PrivateFiles.restrict(staging);
+      Manifest manifest = ArchiveReader.extract(file, staging);
+      Path secrets = staging.resolve("state").resolve(HistorySchema.NAME);
+      if (Files.exists(secrets)) {
+        PrivateFiles.restrict(secrets);
+      }
+      RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
+      install(staging);
+      DataPrivacy.protect(directory);
+      return manifest;
+    } finally {
+      BlockFolders.remove(staging);
+    }
+  }
 
-    private Manifest unpack(Path staging) throws IOException {
-        if (Files.exists(staging)) {
-            BlockFolders.remove(staging);
-        }
-        Files.createDirectory(staging);
-        try {
-            PrivateFiles.restrict(staging);
-            Manifest manifest = ArchiveReader.extract(file, staging);
-            Path secrets = staging.resolve("state").resolve(HistorySchema.NAME);
-            if (Files.exists(secrets)) {
-                PrivateFiles.restrict(secrets);
-            }
-            RestoreMarker.write(staging, Instant.parse(manifest.createdAt()), Instant.now());
-            install(staging);
-            DataPrivacy.protect(directory);
-            return manifest;
-        } finally {
-            BlockFolders.remove(staging);
-        }
+  private void install(Path staging) throws IOException {
+    try (Stream<Path> all = Files.walk(staging)) {
+      for (Path path : all.toList()) {
+        BackupFiles.sync(path);
+      }
     }
-
-    private void install(Path staging) throws IOException {
-        try (Stream<Path> all = Files.walk(staging)) {
-            for (Path path : all.toList()) {
-                BackupFiles.sync(path);
-            }
-        }
-        try (Stream<Path> children = Files.list(staging)) {
-            for (Path child : children.sorted().toList()) {
-                var _ = PrivateFiles.close(child);
-                Files.move(
-                        child,
-                        directory.resolve(staging.relativize(child)),
-                        StandardCopyOption.ATOMIC_MOVE);
-            }
-        }
-        BackupFiles.sync(directory);
+    try (Stream<Path> children = Files.list(staging)) {
+      for (Path child : children.sorted().toList()) {
+        var _ = PrivateFiles.close(child);
+        Files.move(
+            child, directory.resolve(staging.relativize(child)), StandardCopyOption.ATOMIC_MOVE);
+      }
     }
+    BackupFiles.sync(directory);
+  }
 }

@@ -4,8 +4,8 @@ import picocli.CommandLine;
 
 /// A subcommand of a module that builds on this one. It is loaded as a service.
 public interface CommandProvider {
-    /// The word after `tocsin`.
-    String name();
+  /// The word after `tocsin`.
+  String name();
 
-    CommandLine create(Globals globals);
+  CommandLine create(Globals globals);
 }

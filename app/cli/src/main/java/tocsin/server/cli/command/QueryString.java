@@ -8,19 +8,19 @@ import java.util.stream.Collectors;
 
 /// Encodes request parameters.
 public final class QueryString {
-    private QueryString() {}
+  private QueryString() {}
 
-    /// A query string with its question mark, or an empty string if there are no parameters.
-    public static String of(List<Map.Entry<String, String>> parameters) {
-        String text =
-                parameters.stream()
-                        .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
-                        .collect(Collectors.joining("&"));
-        return text.isEmpty() ? "" : "?" + text;
-    }
+  /// A query string with its question mark, or an empty string if there are no parameters.
+  public static String of(List<Map.Entry<String, String>> parameters) {
+    String text =
+        parameters.stream()
+            .map(each -> encode(each.getKey()) + "=" + encode(each.getValue()))
+            .collect(Collectors.joining("&"));
+    return text.isEmpty() ? "" : "?" + text;
+  }
 
-    /// Encodes one name or value.
-    public static String encode(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
+  /// Encodes one name or value.
+  public static String encode(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
 }

@@ -1,13 +1,22 @@
 package tocsin.server.cli.config;
 
+import java.io.Console;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-
 import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.settings.Scopes;
 import tocsin.config.web.LoadedWebConfig;
@@ -23,243 +32,222 @@ import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlReader;
 
-import java.io.Console;
-import java.io.PrintStream;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// `check-config`: validates Alertmanager configuration files, alone or with the server's other
 /// files.
 @Command(name = "check-config", description = "Validate configuration files.")
 public final class CheckConfig implements Callable<Integer> {
-    private static final Set<String> OWN_SECTIONS =
-            Set.of(
-                    "on_call",
-                    "outbox",
-                    "evaluation",
-                    "scopes",
-                    "storages",
-                    "silences",
-                    "problems",
-                    "messages",
-                    "shadow_rules",
-                    "mustache",
-                    "destinations",
-                    "self_scrape",
-                    "external_labels");
+  private static final Set<String> OWN_SECTIONS =
+      Set.of(
+          "on_call",
+          "outbox",
+          "evaluation",
+          "scopes",
+          "storages",
+          "silences",
+          "problems",
+          "messages",
+          "shadow_rules",
+          "mustache",
+          "destinations",
+          "self_scrape",
+          "external_labels");
 
-    private final Globals globals;
-    private Scopes teams = Scopes.DEFAULT;
+  private final Globals globals;
+  private Scopes teams = Scopes.DEFAULT;
 
-    @Spec @Nullable CommandSpec spec;
+  @Spec @Nullable CommandSpec spec;
 
-    @Option(
-            names = "--tocsin.config",
-            paramLabel = "FILE",
-            description =
-                    "Also check this tocsin.yml and the files that it names, as a start would.")
-    Optional<Path> tocsin = Optional.empty();
+  @Option(
+      names = "--tocsin.config",
+      paramLabel = "FILE",
+      description = "Also check this tocsin.yml and the files that it names, as a start would.")
+  Optional<Path> tocsin = Optional.empty();
 
-    @Option(
-            names = "--rules",
-            paramLabel = "GLOB",
-            description = "Also check these rule files; repeatable.")
-    List<String> rules = List.of();
+  @Option(
+      names = "--rules",
+      paramLabel = "GLOB",
+      description = "Also check these rule files; repeatable.")
+  List<String> rules = List.of();
 
-    @Option(
-            names = "--web.config.file",
-            paramLabel = "FILE",
-            description = "Also check this web configuration.")
-    Optional<Path> web = Optional.empty();
+  @Option(
+      names = "--web.config.file",
+      paramLabel = "FILE",
+      description = "Also check this web configuration.")
+  Optional<Path> web = Optional.empty();
 
-    @Option(
-            names = "--strict",
-            description = "Fail on warnings, such as a step that reaches nobody.")
-    boolean strict;
+  @Option(names = "--strict", description = "Fail on warnings, such as a step that reaches nobody.")
+  boolean strict;
 
-    @Option(
-            names = "--fail-on-advisory",
-            description =
-                    "Fail on the warnings that --strict lets pass, such as a route that no alert"
-                            + " reaches.")
-    boolean failOnAdvisory;
+  @Option(
+      names = "--fail-on-advisory",
+      description =
+          "Fail on the warnings that --strict lets pass, such as a route that no alert"
+              + " reaches.")
+  boolean failOnAdvisory;
 
-    @Parameters(
-            arity = "0..*",
-            description =
-                    "Alertmanager files (default: standard input, or alertmanager.yml with"
-                            + " --tocsin.config).")
-    List<Path> files = List.of();
+  @Parameters(
+      arity = "0..*",
+      description =
+          "Alertmanager files (default: standard input, or alertmanager.yml with"
+              + " --tocsin.config).")
+  List<Path> files = List.of();
 
-    public CheckConfig(Globals globals) {
-        this.globals = globals;
+  public CheckConfig(Globals globals) {
+    this.globals = globals;
+  }
+
+  @Override
+  public Integer call() {
+    int failures = 0;
+    if (files.isEmpty() && tocsin.isPresent()) {
+      failures += check(Path.of("alertmanager.yml")) ? 0 : 1;
+    } else if (files.isEmpty()) {
+      if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
+        throw new CommandException("Failed to read from standard input");
+      }
+      failures += check(Path.of("/dev/stdin"), CommandFiles.text(globals.streams().in())) ? 0 : 1;
     }
-
-    @Override
-    public Integer call() {
-        int failures = 0;
-        if (files.isEmpty() && tocsin.isPresent()) {
-            failures += check(Path.of("alertmanager.yml")) ? 0 : 1;
-        } else if (files.isEmpty()) {
-            if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
-                throw new CommandException("Failed to read from standard input");
-            }
-            failures +=
-                    check(Path.of("/dev/stdin"), CommandFiles.text(globals.streams().in())) ? 0 : 1;
-        }
-        for (Path file : files) {
-            failures += check(file) ? 0 : 1;
-        }
-        if (web.isPresent() && !checkWeb(web.get())) {
-            failures++;
-        }
-        if (failures > 0) {
-            throw new CommandException("failed to validate " + failures + " file(s)");
-        }
-        return 0;
+    for (Path file : files) {
+      failures += check(file) ? 0 : 1;
     }
-
-    private boolean check(Path file) {
-        try {
-            return check(file, ConfigFiles.text(file));
-        } catch (CommandException e) {
-            return failed(file, String.valueOf(e.getMessage()));
-        }
+    if (web.isPresent() && !checkWeb(web.get())) {
+      failures++;
     }
-
-    private boolean check(Path file, String text) {
-        var problems = new Problems();
-        JoinedFiles all;
-        try {
-            all =
-                    ConfigFiles.readAll(
-                            ConfigFiles.reader(tocsin.isPresent() ? globals.features() : ""),
-                            file,
-                            text,
-                            tocsin,
-                            rules,
-                            Features.parser(globals.features()),
-                            problems);
-        } catch (CommandException e) {
-            return failed(
-                    file,
-                    Stream.of(
-                                    Stream.of(e.getMessage()),
-                                    problems.tolerated().stream(),
-                                    advice(file, text).stream())
-                            .flatMap(lines -> lines)
-                            .map(String::valueOf)
-                            .collect(Collectors.joining("\n")));
-        }
-        teams = all.settings().scopes();
-        problems.tolerated().forEach(problems::add);
-        if (!problems.isEmpty()) {
-            return failed(file, problems.report().strip());
-        }
-        List<String> advisories = all.advisories();
-        globals.streams().advise(advisories);
-        if (!warn(file, warnings(file, text, all))) {
-            return false;
-        }
-        if (failOnAdvisory && !advisories.isEmpty()) {
-            return failed(
-                    file,
-                    advisories.size() + " advisory warning(s), and --fail-on-advisory is set");
-        }
-        AlertmanagerFile.Read read = all.server().routing();
-        PrintStream out = globals.streams().out();
-        out.print("Checking '" + file + "'  SUCCESS\nFound:\n");
-        read.sources()
-                .files()
-                .forEach(included -> out.print(" - included file " + included + "\n"));
-        out.print(" - global config\n");
-        out.print(" - route\n");
-        out.print(" - " + read.pipeline().inhibitRules().size() + " inhibit rules\n");
-        out.print(" - " + read.pipeline().receivers().size() + " receivers\n");
-        int templates = read.templates().size();
-        out.print(" - " + templates + " templates\n");
-        if (templates > 0) {
-            out.print("  SUCCESS\n");
-        }
-        if (tocsin.isPresent() || !rules.isEmpty()) {
-            out.print(" - " + all.rules().size() + " rule groups\n");
-        }
-        if (tocsin.isPresent()) {
-            out.print(" - " + all.onCall().schedules().size() + " schedules\n");
-            out.print(" - " + all.onCall().heartbeats().size() + " heartbeats\n");
-            out.print(" - " + all.server().teamFiles().size() + " files of teams\n");
-        }
-        // Scripts may compare the output with amtool's.
-        if (spec == null || !spec.root().name().equals("amtool")) {
-            UnusedNotes.of(file, all).forEach(line -> out.print(line + "\n"));
-            LayoutNotes.of(read.pipeline().receivers()).forEach(line -> out.print(line + "\n"));
-            AlarmForecast.of(all).forEach(line -> out.print(line + "\n"));
-        }
-        out.print("\n");
-        return true;
+    if (failures > 0) {
+      throw new CommandException("failed to validate " + failures + " file(s)");
     }
+    return 0;
+  }
 
-    /// What to do about a file that was refused because it is a `tocsin.yml`.
-    static Optional<String> advice(Path file, String text) {
-        var problems = new Problems();
-        boolean hasSettings =
-                YamlReader.read(file.toString(), text, problems)
-                        .filter(top ->
-                                !Collections.disjoint(
-                                        Fields.of(top, problems).keys(), OWN_SECTIONS))
-                        .isPresent();
-        return hasSettings
-                ? Optional.of(
-                        "This file has sections of tocsin.yml. Check such a file with: tocsin"
-                                + " check-config alertmanager.yml --tocsin.config=FILE")
-                : Optional.empty();
+  private boolean check(Path file) {
+    try {
+      return check(file, ConfigFiles.text(file));
+    } catch (CommandException e) {
+      return failed(file, String.valueOf(e.getMessage()));
     }
+  }
 
-    private List<String> warnings(Path file, String text, JoinedFiles all) {
-        var warnings = new ArrayList<>(all.warnings());
-        if (tocsin.isEmpty() && !globals.features().isEmpty()) {
-            // Releases have passed such a file, so this is no error.
-            var problems = new Problems();
-            var _ = ConfigFiles.reader(globals.features()).read(file, text, problems);
-            problems.all()
-                    .forEach(error ->
-                            warnings.add("a start with this --enable-feature will fail: " + error));
-        }
-        return warnings;
+  private boolean check(Path file, String text) {
+    var problems = new Problems();
+    JoinedFiles all;
+    try {
+      all =
+          ConfigFiles.readAll(
+              ConfigFiles.reader(tocsin.isPresent() ? globals.features() : ""),
+              file,
+              text,
+              tocsin,
+              rules,
+              Features.parser(globals.features()),
+              problems);
+    } catch (CommandException e) {
+      return failed(
+          file,
+          Stream.of(
+                  Stream.of(e.getMessage()),
+                  problems.tolerated().stream(),
+                  advice(file, text).stream())
+              .flatMap(lines -> lines)
+              .map(String::valueOf)
+              .collect(Collectors.joining("\n")));
     }
+    teams = all.settings().scopes();
+    problems.tolerated().forEach(problems::add);
+    if (!problems.isEmpty()) {
+      return failed(file, problems.report().strip());
+    }
+    List<String> advisories = all.advisories();
+    globals.streams().advise(advisories);
+    if (!warn(file, warnings(file, text, all))) {
+      return false;
+    }
+    if (failOnAdvisory && !advisories.isEmpty()) {
+      return failed(
+          file, advisories.size() + " advisory warning(s), and --fail-on-advisory is set");
+    }
+    AlertmanagerFile.Read read = all.server().routing();
+    PrintStream out = globals.streams().out();
+    out.print("Checking '" + file + "'  SUCCESS\nFound:\n");
+    read.sources().files().forEach(included -> out.print(" - included file " + included + "\n"));
+    out.print(" - global config\n");
+    out.print(" - route\n");
+    out.print(" - " + read.pipeline().inhibitRules().size() + " inhibit rules\n");
+    out.print(" - " + read.pipeline().receivers().size() + " receivers\n");
+    int templates = read.templates().size();
+    out.print(" - " + templates + " templates\n");
+    if (templates > 0) {
+      out.print("  SUCCESS\n");
+    }
+    if (tocsin.isPresent() || !rules.isEmpty()) {
+      out.print(" - " + all.rules().size() + " rule groups\n");
+    }
+    if (tocsin.isPresent()) {
+      out.print(" - " + all.onCall().schedules().size() + " schedules\n");
+      out.print(" - " + all.onCall().heartbeats().size() + " heartbeats\n");
+      out.print(" - " + all.server().teamFiles().size() + " files of teams\n");
+    }
+    // Scripts may compare the output with amtool's.
+    if (spec == null || !spec.root().name().equals("amtool")) {
+      UnusedNotes.of(file, all).forEach(line -> out.print(line + "\n"));
+      LayoutNotes.of(read.pipeline().receivers()).forEach(line -> out.print(line + "\n"));
+      AlarmForecast.of(all).forEach(line -> out.print(line + "\n"));
+    }
+    out.print("\n");
+    return true;
+  }
 
-    private boolean checkWeb(Path file) {
-        var warnings = new ArrayList<String>();
-        try {
-            WebConfig config = LoadedWebConfig.load(file, warnings::add).config();
-            FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
-        } catch (IllegalArgumentException e) {
-            return failed(file, String.valueOf(e.getMessage()));
-        }
-        if (!warn(file, warnings)) {
-            return false;
-        }
-        globals.streams().out().print("Checking '" + file + "'  SUCCESS\n\n");
-        return true;
-    }
+  /// What to do about a file that was refused because it is a `tocsin.yml`.
+  static Optional<String> advice(Path file, String text) {
+    var problems = new Problems();
+    boolean hasSettings =
+        YamlReader.read(file.toString(), text, problems)
+            .filter(top -> !Collections.disjoint(Fields.of(top, problems).keys(), OWN_SECTIONS))
+            .isPresent();
+    return hasSettings
+        ? Optional.of(
+            "This file has sections of tocsin.yml. Check such a file with: tocsin"
+                + " check-config alertmanager.yml --tocsin.config=FILE")
+        : Optional.empty();
+  }
 
-    /// Prints warnings, and returns whether the file still passes.
-    private boolean warn(Path file, List<String> warnings) {
-        globals.streams().warn(warnings);
-        return !strict
-                || warnings.isEmpty()
-                || failed(file, warnings.size() + " warning(s), and --strict is set");
+  private List<String> warnings(Path file, String text, JoinedFiles all) {
+    var warnings = new ArrayList<>(all.warnings());
+    if (tocsin.isEmpty() && !globals.features().isEmpty()) {
+      // Releases have passed such a file, so this is no error.
+      var problems = new Problems();
+      var _ = ConfigFiles.reader(globals.features()).read(file, text, problems);
+      problems
+          .all()
+          .forEach(error -> warnings.add("a start with this --enable-feature will fail: " + error));
     }
+    return warnings;
+  }
 
-    private boolean failed(Path file, String reason) {
-        globals.streams().out().print("Checking '" + file + "'  FAILED: " + reason + "\n\n");
-        return false;
+  private boolean checkWeb(Path file) {
+    var warnings = new ArrayList<String>();
+    try {
+      WebConfig config = LoadedWebConfig.load(file, warnings::add).config();
+      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
+    } catch (IllegalArgumentException e) {
+      return failed(file, String.valueOf(e.getMessage()));
     }
+    if (!warn(file, warnings)) {
+      return false;
+    }
+    globals.streams().out().print("Checking '" + file + "'  SUCCESS\n\n");
+    return true;
+  }
+
+  /// Prints warnings, and returns whether the file still passes.
+  private boolean warn(Path file, List<String> warnings) {
+    globals.streams().warn(warnings);
+    return !strict
+        || warnings.isEmpty()
+        || failed(file, warnings.size() + " warning(s), and --strict is set");
+  }
+
+  private boolean failed(Path file, String reason) {
+    globals.streams().out().print("Checking '" + file + "'  FAILED: " + reason + "\n\n");
+    return false;
+  }
 }

@@ -8,14 +8,14 @@ import java.util.List;
 /// Writes a member's state in Alertmanager's formats. The server module provides it as a service,
 /// because only that module can read replicated maps.
 public interface Exporter {
-    /// What was written.
-    record Summary(int silences, int notifications, List<String> warnings) {}
+  /// What was written.
+  record Summary(int silences, int notifications, List<String> warnings) {}
 
-    /// Whether a directory has files of Alertmanager that Tocsin neither imported nor wrote.
-    boolean hasUnimportedFiles(Path directory) throws IOException;
+  /// Whether a directory has files of Alertmanager that Tocsin neither imported nor wrote.
+  boolean hasUnimportedFiles(Path directory) throws IOException;
 
-    /// Writes `silences` and `nflog` into `target`.
-    ///
-    /// @param retention how long Alertmanager keeps a silence after its end
-    Summary export(Path data, Path target, Duration retention) throws IOException;
+  /// Writes `silences` and `nflog` into `target`.
+  ///
+  /// @param retention how long Alertmanager keeps a silence after its end
+  Summary export(Path data, Path target, Duration retention) throws IOException;
 }

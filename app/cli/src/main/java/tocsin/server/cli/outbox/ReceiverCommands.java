@@ -1,11 +1,13 @@
 package tocsin.server.cli.outbox;
 
 import com.fasterxml.jackson.databind.JsonNode;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
@@ -15,131 +17,111 @@ import tocsin.server.responses.IntegrationResponse;
 import tocsin.server.responses.ReceiverTestResponse;
 import tocsin.server.responses.StepsResponse;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
-import java.util.concurrent.Callable;
-
 /// `receiver`: shows and tests receivers.
 public final class ReceiverCommands {
-    private ReceiverCommands() {}
+  private ReceiverCommands() {}
 
-    public static CommandLine all(Globals globals) {
-        return new CommandLine(new CommandGroup())
-                .addSubcommand(new Show(globals))
-                .addSubcommand(new Test(globals));
+  public static CommandLine all(Globals globals) {
+    return new CommandLine(new CommandGroup())
+        .addSubcommand(new Show(globals))
+        .addSubcommand(new Test(globals));
+  }
+
+  /// `receiver show`.
+  @Command(name = "show", description = "Show the health of each receiver.")
+  static final class Show implements Callable<Integer> {
+    private final Globals globals;
+
+    Show(Globals globals) {
+      this.globals = globals;
     }
 
-    /// `receiver show`.
-    @Command(name = "show", description = "Show the health of each receiver.")
-    static final class Show implements Callable<Integer> {
-        private final Globals globals;
+    @Override
+    public Integer call() {
+      JsonNode receivers = globals.own().get("/receivers");
+      if (globals.wantsJson()) {
+        globals.streams().out().print(receivers + "\n");
+        return 0;
+      }
+      var table =
+          new Table(
+              "Receiver", "Last success", "Failures", "Queued", "Pending", "Dead", "Last error");
+      for (IntegrationResponse each : TocsinApi.readAll(receivers, IntegrationResponse.class)) {
+        table.values(
+            OutboxCommands.place(each.receiver(), each.integration(), each.index()),
+            each.lastSuccess().map(Instant::toString).orElse("-"),
+            each.failuresInARow(),
+            each.queued(),
+            each.pending(),
+            each.dead(),
+            each.lastError().flatMap(last -> last.error().lines().findFirst()).orElse(""));
+      }
+      table.print(globals.streams().out());
+      return 0;
+    }
+  }
 
-        Show(Globals globals) {
-            this.globals = globals;
-        }
+  /// `receiver test`.
+  @Command(name = "test", description = "Send a test notification.")
+  static final class Test implements Callable<Integer> {
+    private final Globals globals;
 
-        @Override
-        public Integer call() {
-            JsonNode receivers = globals.own().get("/receivers");
-            if (globals.wantsJson()) {
-                globals.streams().out().print(receivers + "\n");
-                return 0;
-            }
-            var table =
-                    new Table(
-                            "Receiver",
-                            "Last success",
-                            "Failures",
-                            "Queued",
-                            "Pending",
-                            "Dead",
-                            "Last error");
-            for (IntegrationResponse each :
-                    TocsinApi.readAll(receivers, IntegrationResponse.class)) {
-                table.values(
-                        OutboxCommands.place(each.receiver(), each.integration(), each.index()),
-                        each.lastSuccess().map(Instant::toString).orElse("-"),
-                        each.failuresInARow(),
-                        each.queued(),
-                        each.pending(),
-                        each.dead(),
-                        each.lastError()
-                                .flatMap(last -> last.error().lines().findFirst())
-                                .orElse(""));
-            }
-            table.print(globals.streams().out());
-            return 0;
-        }
+    @Parameters(arity = "1", description = "The receiver's name.")
+    private String name = "";
+
+    Test(Globals globals) {
+      this.globals = globals;
     }
 
-    /// `receiver test`.
-    @Command(name = "test", description = "Send a test notification.")
-    static final class Test implements Callable<Integer> {
-        private final Globals globals;
-
-        @Parameters(arity = "1", description = "The receiver's name.")
-        private String name = "";
-
-        Test(Globals globals) {
-            this.globals = globals;
-        }
-
-        @Override
-        public Integer call() {
-            // The server waits for the outcome of each call and SMS.
-            JsonNode tested =
-                    globals.own()
-                            .postSlow(
-                                    "/receivers/test?name=" + QueryString.encode(name),
-                                    Duration.ofMinutes(3));
-            JsonNode chains =
-                    globals.own().optional("/receivers/steps?name=" + QueryString.encode(name));
-            List<StepsResponse.Step> steps =
-                    TocsinApi.readAll(chains, StepsResponse.class).stream()
-                            .flatMap(each -> each.steps().stream())
-                            .toList();
-            if (tested.isEmpty() && steps.isEmpty()) {
-                globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
-            }
-            boolean allSucceeded = true;
-            for (ReceiverTestResponse each :
-                    TocsinApi.readAll(tested, ReceiverTestResponse.class)) {
-                allSucceeded &= each.outcome().equals("delivered");
-                globals.streams()
-                        .out()
-                        .printf(
-                                "%s[%s]: %s in %.3fs: %s%n",
-                                each.integration(),
-                                each.index(),
-                                each.outcome(),
-                                each.seconds(),
-                                each.detail());
-            }
-            if (!steps.isEmpty()) {
-                print(steps);
-            }
-            return allSucceeded ? 0 : 1;
-        }
-
-        /// A test must not wake whoever is on call, so steps are only listed.
-        private void print(List<StepsResponse.Step> steps) {
-            globals.streams()
-                    .out()
-                    .print(
-                            name
-                                    + " would escalate as follows now. Test these receivers by name"
-                                    + " to send to them.\n");
-            var table = new Table("After", "Every", "Receiver", "Reason");
-            for (StepsResponse.Step each : steps) {
-                table.line(
-                        each.after(),
-                        each.every(),
-                        each.receiver()
-                                + (each.integrations().isEmpty() ? " (no integration)" : ""),
-                        each.reason());
-            }
-            table.print(globals.streams().out());
-        }
+    @Override
+    public Integer call() {
+      // The server waits for the outcome of each call and SMS.
+      JsonNode tested =
+          globals
+              .own()
+              .postSlow("/receivers/test?name=" + QueryString.encode(name), Duration.ofMinutes(3));
+      JsonNode chains = globals.own().optional("/receivers/steps?name=" + QueryString.encode(name));
+      List<StepsResponse.Step> steps =
+          TocsinApi.readAll(chains, StepsResponse.class).stream()
+              .flatMap(each -> each.steps().stream())
+              .toList();
+      if (tested.isEmpty() && steps.isEmpty()) {
+        globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
+      }
+      boolean allSucceeded = true;
+      for (ReceiverTestResponse each : TocsinApi.readAll(tested, ReceiverTestResponse.class)) {
+        allSucceeded &= each.outcome().equals("delivered");
+        globals
+            .streams()
+            .out()
+            .printf(
+                "%s[%s]: %s in %.3fs: %s%n",
+                each.integration(), each.index(), each.outcome(), each.seconds(), each.detail());
+      }
+      if (!steps.isEmpty()) {
+        print(steps);
+      }
+      return allSucceeded ? 0 : 1;
     }
+
+    /// A test must not wake whoever is on call, so steps are only listed.
+    private void print(List<StepsResponse.Step> steps) {
+      globals
+          .streams()
+          .out()
+          .print(
+              name
+                  + " would escalate as follows now. Test these receivers by name"
+                  + " to send to them.\n");
+      var table = new Table("After", "Every", "Receiver", "Reason");
+      for (StepsResponse.Step each : steps) {
+        table.line(
+            each.after(),
+            each.every(),
+            each.receiver() + (each.integrations().isEmpty() ? " (no integration)" : ""),
+            each.reason());
+      }
+      table.print(globals.streams().out());
+    }
+  }
 }

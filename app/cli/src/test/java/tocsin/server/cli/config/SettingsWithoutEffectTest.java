@@ -2,61 +2,58 @@ package tocsin.server.cli.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import tocsin.server.cli.CliRun;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tocsin.server.cli.CliRun;
 
 final class SettingsWithoutEffectTest {
-    private static final Map<String, String> FILES =
-            Map.of(
-                    "alertmanager.yml",
+  private static final Map<String, String> FILES =
+      Map.of(
+          "alertmanager.yml",
 """
 route: {receiver: pager}
 receivers: [{name: pager, webhook_configs: &hook [{url_file: absent}]}, {name: lead, webhook_configs: *hook}]
 """,
-                    "tocsin.yml",
-                    "",
-                    "web.yml",
-                    "basic_auth_users: {ana: $2y$10$" + "a".repeat(53) + "}\n",
-                    "rules/a.yml",
-                    "groups:\n- name: g\n  rules: [{alert: Down, expr: up == 0}]\n  ",
-                    "shop.yml",
-                    "{route: {receiver: chat}, receivers: [{name: chat, slack_configs: [{api_url:"
-                            + " 'http://localhost', text: '{{ x }}'}]}]}");
+          "tocsin.yml",
+          "",
+          "web.yml",
+          "basic_auth_users: {ana: $2y$10$" + "a".repeat(53) + "}\n",
+          "rules/a.yml",
+          "groups:\n- name: g\n  rules: [{alert: Down, expr: up == 0}]\n  ",
+          "shop.yml",
+          "{route: {receiver: chat}, receivers: [{name: chat, slack_configs: [{api_url:"
+              + " 'http://localhost', text: '{{ x }}'}]}]}");
 
-    @TempDir private Path folder;
+  @TempDir private Path folder;
 
-    private CliRun check(String name, String addition, String flag) throws IOException {
-        Files.createDirectories(folder.resolve("rules"));
-        for (var file : FILES.entrySet()) {
-            String more =
-                    file.getKey().equals(name)
-                            ? addition.replace("URLS", "urls: ['http://localhost:1']")
-                                    .replace("; ", "\n")
-                            : "";
-            Files.writeString(folder.resolve(file.getKey()), file.getValue() + more);
-        }
-        return CliRun.of(
-                "check-config",
-                folder.resolve("alertmanager.yml").toString(),
-                "--tocsin.config=" + folder.resolve("tocsin.yml"),
-                "--web.config.file=" + folder.resolve("web.yml"),
-                "--rules=" + folder.resolve("rules/a.yml"),
-                flag);
+  private CliRun check(String name, String addition, String flag) throws IOException {
+    Files.createDirectories(folder.resolve("rules"));
+    for (var file : FILES.entrySet()) {
+      String more =
+          file.getKey().equals(name)
+              ? addition.replace("URLS", "urls: ['http://localhost:1']").replace("; ", "\n")
+              : "";
+      Files.writeString(folder.resolve(file.getKey()), file.getValue() + more);
     }
+    return CliRun.of(
+        "check-config",
+        folder.resolve("alertmanager.yml").toString(),
+        "--tocsin.config=" + folder.resolve("tocsin.yml"),
+        "--web.config.file=" + folder.resolve("web.yml"),
+        "--rules=" + folder.resolve("rules/a.yml"),
+        flag);
+  }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
 """
 tocsin.yml | rule_files: ["a.yml,b.yml"] | a comma does not separate
 tocsin.yml | rule_files: [rules] | it is a folder
@@ -89,18 +86,18 @@ web.yml | tls_server_config: {client_allowed_sans: [a]} | TLS is off
 web.yml | http_server_config: {http2: true} | needs TLS
 web.yml | trusted_proxy: {addresses: [127.0.0.1], user_header: U, groups_header: G, default_role: viewer} | set group_roles
 """)
-    void eachGetsAWarningAndFailsOnlyAStrictCheck(String file, String setting, String warning)
-            throws IOException {
-        CliRun ran = check(file, setting, "--strict=false");
-        assertThat(ran.status()).as(ran.out()).isZero();
-        assertThat(ran.err()).contains(warning).doesNotContain("_SECRET");
-        assertThat(check(file, setting, "--strict").status()).isOne();
-    }
+  void eachGetsAWarningAndFailsOnlyAStrictCheck(String file, String setting, String warning)
+      throws IOException {
+    CliRun ran = check(file, setting, "--strict=false");
+    assertThat(ran.status()).as(ran.out()).isZero();
+    assertThat(ran.err()).contains(warning).doesNotContain("_SECRET");
+    assertThat(check(file, setting, "--strict").status()).isOne();
+  }
 
-    @ParameterizedTest
-    @CsvSource(
-            delimiter = '|',
-            textBlock =
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
 """
 tocsin.yml | storage: {groups: [{file: rules/a.yml, storage: local}]}
 tocsin.yml | shadow_rules: {servers: [{URLS}], groups: [{file: ./rules/*.yml}], live: [{file: "rules/[a-c].yml"}]}
@@ -112,31 +109,30 @@ alertmanager.yml | templates: [absent/*.tmpl]
 alertmanager.yml | global: {smtp_auth_password: pa$WORD}
 web.yml | http_server_config: {http2: false}
 """)
-    void aSettingThatWorksGetsNone(String file, String setting) throws IOException {
-        CliRun ran = check(file, setting, "--strict");
-        assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
-    }
+  void aSettingThatWorksGetsNone(String file, String setting) throws IOException {
+    CliRun ran = check(file, setting, "--strict");
+    assertThat(ran.status()).as(ran.out() + ran.err()).isZero();
+  }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "check-config FILE STRICT OTHER",
-                "amtool STRICT check-config FILE",
-                "amtool STRICT check-config FILE OTHER"
-            })
-    void theSyntaxOfMatchersIsCheckedWithoutATocsinYml(String line) throws IOException {
-        Path file =
-                Files.writeString(
-                        folder.resolve("a.yml"),
-                        "{route: {receiver: a, routes: [{matchers: [a=b c]}]}, receivers: [{name:"
-                                + " a}]}");
-        CliRun ran =
-                CliRun.of(
-                        line.replace("STRICT", "--enable-feature=utf8-strict-mode")
-                                .replace("OTHER", "--enable-feature=promql-experimental-functions")
-                                .replace("FILE", file.toString())
-                                .split(" "));
-        assertThat(ran.status()).isZero();
-        assertThat(ran.err()).contains("a start with this --enable-feature will fail");
-    }
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "check-config FILE STRICT OTHER",
+        "amtool STRICT check-config FILE",
+        "amtool STRICT check-config FILE OTHER"
+      })
+  void theSyntaxOfMatchersIsCheckedWithoutATocsinYml(String line) throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("a.yml"),
+            "{route: {receiver: a, routes: [{matchers: [a=b c]}]}, receivers: [{name:" + " a}]}");
+    CliRun ran =
+        CliRun.of(
+            line.replace("STRICT", "--enable-feature=utf8-strict-mode")
+                .replace("OTHER", "--enable-feature=promql-experimental-functions")
+                .replace("FILE", file.toString())
+                .split(" "));
+    assertThat(ran.status()).isZero();
+    assertThat(ran.err()).contains("a start with this --enable-feature will fail");
+  }
 }

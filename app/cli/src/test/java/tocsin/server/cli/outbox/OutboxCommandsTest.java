@@ -3,22 +3,6 @@ package tocsin.server.cli.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-
-import tocsin.server.api.alertmanager.Conventions;
-import tocsin.server.api.tocsin.FakeOutboxService;
-import tocsin.server.api.tocsin.OutboxResource;
-import tocsin.server.api.tocsin.ReceiversResource;
-import tocsin.server.cli.CliRun;
-import tocsin.server.http.Errors;
-import tocsin.server.http.HttpServer;
-import tocsin.server.http.LoopbackServer;
-
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -30,160 +14,167 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tocsin.server.api.alertmanager.Conventions;
+import tocsin.server.api.tocsin.FakeOutboxService;
+import tocsin.server.api.tocsin.OutboxResource;
+import tocsin.server.api.tocsin.ReceiversResource;
+import tocsin.server.cli.CliRun;
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.http.LoopbackServer;
 
 /// Outbox, receivers and templates at the command line and over HTTP.
 class OutboxCommandsTest {
-    private static final Path AMTOOL = Path.of("/usr/bin/amtool");
-    private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-    private static final String GROUP = FakeOutboxService.GROUP;
+  private static final Path AMTOOL = Path.of("/usr/bin/amtool");
+  private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
+  private static final String GROUP = FakeOutboxService.GROUP;
 
-    @TempDir private Path folder;
+  @TempDir private Path folder;
 
-    private final FakeOutboxService fake = new FakeOutboxService(NOW);
-    private HttpServer server;
+  private final FakeOutboxService fake = new FakeOutboxService(NOW);
+  private HttpServer server;
 
-    @BeforeEach
-    void start() throws Exception {
-        var conventions = new Conventions();
-        server =
-                LoopbackServer.start(
-                        "",
-                        List.of(
-                                new Errors(List.of(conventions)),
-                                conventions,
-                                new OutboxResource(fake),
-                                new ReceiversResource(fake)),
-                        new PrometheusRegistry());
-    }
+  @BeforeEach
+  void start() throws Exception {
+    var conventions = new Conventions();
+    server =
+        LoopbackServer.start(
+            "",
+            List.of(
+                new Errors(List.of(conventions)),
+                conventions,
+                new OutboxResource(fake),
+                new ReceiversResource(fake)),
+            new PrometheusRegistry());
+  }
 
-    @AfterEach
-    void stop() {
-        server.close();
-    }
+  @AfterEach
+  void stop() {
+    server.close();
+  }
 
-    private String url() {
-        return "http://127.0.0.1:" + server.addresses().getFirst().getPort();
-    }
+  private String url() {
+    return "http://127.0.0.1:" + server.addresses().getFirst().getPort();
+  }
 
-    private CliRun run(String... arguments) {
-        var all = new ArrayList<>(Arrays.asList(arguments));
-        all.add("--alertmanager.url=" + url());
-        return CliRun.of(all.toArray(String[]::new));
-    }
+  private CliRun run(String... arguments) {
+    var all = new ArrayList<>(Arrays.asList(arguments));
+    all.add("--alertmanager.url=" + url());
+    return CliRun.of(all.toArray(String[]::new));
+  }
 
-    @Test
-    void entriesAreListedRetriedAndDropped() {
-        CliRun shown = run("outbox");
-        assertThat(shown.out().lines()).hasSize(3);
-        assertThat(shown.out())
-                .contains("dead     pager/webhook[0]")
-                .contains("400: no such channel")
-                .contains(GROUP);
-        assertThat(run("outbox", "show", "--state=dead").out().lines()).hasSize(2);
-        assertThat(run("outbox", "retry", "--receiver=chat").out()).isEqualTo("1 retried\n");
-        String id = run("outbox").out().lines().skip(1).findFirst().orElseThrow().substring(0, 16);
-        assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
-        assertThat(fake.decided()).containsExactly("ASKED chat", "DROPPED pager");
-        assertThat(run("outbox", "drop", id).err())
-                .contains("404")
-                .contains("no undelivered notification");
-    }
+  @Test
+  void entriesAreListedRetriedAndDropped() {
+    CliRun shown = run("outbox");
+    assertThat(shown.out().lines()).hasSize(3);
+    assertThat(shown.out())
+        .contains("dead     pager/webhook[0]")
+        .contains("400: no such channel")
+        .contains(GROUP);
+    assertThat(run("outbox", "show", "--state=dead").out().lines()).hasSize(2);
+    assertThat(run("outbox", "retry", "--receiver=chat").out()).isEqualTo("1 retried\n");
+    String id = run("outbox").out().lines().skip(1).findFirst().orElseThrow().substring(0, 16);
+    assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
+    assertThat(fake.decided()).containsExactly("ASKED chat", "DROPPED pager");
+    assertThat(run("outbox", "drop", id).err())
+        .contains("404")
+        .contains("no undelivered notification");
+  }
 
-    @Test
-    void droppingRequiresAFilter() {
-        assertThat(run("outbox", "drop").err()).contains("expected a state or a receiver");
-        assertThat(run("outbox", "show", "--state=lost").err())
-                .contains("expected pending or dead");
-        assertThat(fake.decided()).isEmpty();
-    }
+  @Test
+  void droppingRequiresAFilter() {
+    assertThat(run("outbox", "drop").err()).contains("expected a state or a receiver");
+    assertThat(run("outbox", "show", "--state=lost").err()).contains("expected pending or dead");
+    assertThat(fake.decided()).isEmpty();
+  }
 
-    @Test
-    void receiverHealthIsShown() throws Exception {
-        assertThat(run("receiver").out())
-                .contains("chat/webhook[0]")
-                .contains("2026-01-02T03:03:05Z")
-                .contains("503");
-        var response =
-                HttpClient.newHttpClient()
-                        .send(
-                                HttpRequest.newBuilder(
-                                                URI.create(url() + "/api/tocsin/v1/receivers"))
-                                        .build(),
-                                BodyHandlers.ofString());
-        assertThat(response.body())
-                .contains(
-                        "\"lastError\":{\"at\":\"2026-01-02T03:04:05Z\",\"reason\":\"serverError\"")
-                .contains("\"queued\":2,\"pending\":1,\"dead\":0,\"oldestSeconds\":90.0")
-                .contains("\"pausedUntil\":\"2026-01-02T03:04:35Z\"");
-    }
+  @Test
+  void receiverHealthIsShown() throws Exception {
+    assertThat(run("receiver").out())
+        .contains("chat/webhook[0]")
+        .contains("2026-01-02T03:03:05Z")
+        .contains("503");
+    var response =
+        HttpClient.newHttpClient()
+            .send(
+                HttpRequest.newBuilder(URI.create(url() + "/api/tocsin/v1/receivers")).build(),
+                BodyHandlers.ofString());
+    assertThat(response.body())
+        .contains("\"lastError\":{\"at\":\"2026-01-02T03:04:05Z\",\"reason\":\"serverError\"")
+        .contains("\"queued\":2,\"pending\":1,\"dead\":0,\"oldestSeconds\":90.0")
+        .contains("\"pausedUntil\":\"2026-01-02T03:04:35Z\"");
+  }
 
-    @Test
-    void aTestSaysWhatEachIntegrationAnswered() {
-        assertThat(run("receiver", "test", "pager").out())
-                .isEqualTo("webhook[0]: delivered in 0.012s: status 200\n");
-        CliRun refused = run("receiver", "test", "chat");
-        assertThat(refused.status()).isEqualTo(1);
-        assertThat(refused.out()).contains("refused").contains("401: who?");
-        assertThat(run("receiver", "test", "nobody").err()).contains("no receiver \"nobody\"");
-    }
+  @Test
+  void aTestSaysWhatEachIntegrationAnswered() {
+    assertThat(run("receiver", "test", "pager").out())
+        .isEqualTo("webhook[0]: delivered in 0.012s: status 200\n");
+    CliRun refused = run("receiver", "test", "chat");
+    assertThat(refused.status()).isEqualTo(1);
+    assertThat(refused.out()).contains("refused").contains("401: who?");
+    assertThat(run("receiver", "test", "nobody").err()).contains("no receiver \"nobody\"");
+  }
 
-    @Test
-    void aTemplateIsRenderedWithAGroupOfTheServer() throws Exception {
-        String glob = "--template.glob=" + Files.createFile(folder.resolve("none.tmpl"));
-        assertThat(
-                        run(
-                                        "template",
-                                        "render",
-                                        glob,
-                                        "--template.text={{ .Status }} {{ .GroupLabels.alertname"
-                                                + " }}",
-                                        "--template.group=" + GROUP)
-                                .out())
-                .isEqualTo("firing Down");
-        assertThat(run("template", "render", glob, "--template.text=x", "--template.group=y").err())
-                .contains("unknown group");
-    }
-
-    @Test
-    @Tag("peers")
-    void aTemplateIsRenderedAsAmtoolRendersIt() throws Exception {
-        Path file =
-                Files.writeString(
-                        folder.resolve("my.tmpl"),
-                        "{{ define \"my\" }}[{{ .Status | toUpper }}]{{ end }}");
-        for (String text :
-                List.of(
-                        "plain",
-                        "{{ template \"my\" . }}",
-                        "{{ range .Alerts }}{{ range .Labels.SortedPairs }}{{ .Name }}={{ .Value }}"
-                                + " {{ end }}{{ end }}",
-                        "{{ .GroupLabels.Names }} {{ .CommonLabels.Values }}",
-                        "{{ (index .Alerts 1).Annotations.Values | join \",\" }}",
-                        "{{ .Status",
-                        "{{ template \"other\" . }}",
-                        "{{ .Nope }}",
-                        "{{ len .Alerts.Firing }} {{ .ExternalURL }} {{ .Receiver }}")) {
-            for (String type : List.of("text", "html")) {
-                String[] flags = {
+  @Test
+  void aTemplateIsRenderedWithAGroupOfTheServer() throws Exception {
+    String glob = "--template.glob=" + Files.createFile(folder.resolve("none.tmpl"));
+    assertThat(
+            run(
                     "template",
                     "render",
-                    "--template.glob=" + file,
-                    "--template.text=" + text,
-                    "--template.type=" + type
-                };
-                assertThat(run(flags).out() + "|" + run(flags).err().replace("tocsin: ", ""))
-                        .as(type + " " + text)
-                        .isEqualTo(amtool(flags));
-            }
-        }
-    }
+                    glob,
+                    "--template.text={{ .Status }} {{ .GroupLabels.alertname" + " }}",
+                    "--template.group=" + GROUP)
+                .out())
+        .isEqualTo("firing Down");
+    assertThat(run("template", "render", glob, "--template.text=x", "--template.group=y").err())
+        .contains("unknown group");
+  }
 
-    private static String amtool(String... flags) throws Exception {
-        var command = new ArrayList<>(List.of(AMTOOL.toString()));
-        command.addAll(List.of(flags));
-        Process process = new ProcessBuilder(command).start();
-        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
-        return out + "|" + err.replace("amtool: ", "").replaceFirst("\n\n$", "\n");
+  @Test
+  @Tag("peers")
+  void aTemplateIsRenderedAsAmtoolRendersIt() throws Exception {
+    Path file =
+        Files.writeString(
+            folder.resolve("my.tmpl"), "{{ define \"my\" }}[{{ .Status | toUpper }}]{{ end }}");
+    for (String text :
+        List.of(
+            "plain",
+            "{{ template \"my\" . }}",
+            "{{ range .Alerts }}{{ range .Labels.SortedPairs }}{{ .Name }}={{ .Value }}"
+                + " {{ end }}{{ end }}",
+            "{{ .GroupLabels.Names }} {{ .CommonLabels.Values }}",
+            "{{ (index .Alerts 1).Annotations.Values | join \",\" }}",
+            "{{ .Status",
+            "{{ template \"other\" . }}",
+            "{{ .Nope }}",
+            "{{ len .Alerts.Firing }} {{ .ExternalURL }} {{ .Receiver }}")) {
+      for (String type : List.of("text", "html")) {
+        String[] flags = {
+          "template",
+          "render",
+          "--template.glob=" + file,
+          "--template.text=" + text,
+          "--template.type=" + type
+        };
+        assertThat(run(flags).out() + "|" + run(flags).err().replace("tocsin: ", ""))
+            .as(type + " " + text)
+            .isEqualTo(amtool(flags));
+      }
     }
+  }
+
+  private static String amtool(String... flags) throws Exception {
+    var command = new ArrayList<>(List.of(AMTOOL.toString()));
+    command.addAll(List.of(flags));
+    Process process = new ProcessBuilder(command).start();
+    String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
+    return out + "|" + err.replace("amtool: ", "").replaceFirst("\n\n$", "\n");
+  }
 }

@@ -1,11 +1,10 @@
 package tocsin.server.api.alertmanager;
 
+import java.util.List;
+import java.util.function.Predicate;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.Alerting.ReceiverView;
-
-import java.util.List;
-import java.util.function.Predicate;
 
 /// Selects alerts. As in Alertmanager, an alert that is muted for several reasons is included only
 /// if all of them are selected.
@@ -14,18 +13,18 @@ import java.util.function.Predicate;
 /// @param active includes unmuted alerts
 /// @param muted includes alerts that a time interval mutes
 public record AlertFilter(
-        Predicate<Labels> labels,
-        List<Matcher> matchers,
-        Predicate<ReceiverView> receivers,
-        boolean active,
-        boolean silenced,
-        boolean inhibited,
-        boolean muted) {
-    /// All alerts.
-    public static final AlertFilter ALL = of(_ -> true);
+    Predicate<Labels> labels,
+    List<Matcher> matchers,
+    Predicate<ReceiverView> receivers,
+    boolean active,
+    boolean silenced,
+    boolean inhibited,
+    boolean muted) {
+  /// All alerts.
+  public static final AlertFilter ALL = of(_ -> true);
 
-    /// Selects by labels alone.
-    public static AlertFilter of(Predicate<Labels> labels) {
-        return new AlertFilter(labels, List.of(), _ -> true, true, true, true, true);
-    }
+  /// Selects by labels alone.
+  public static AlertFilter of(Predicate<Labels> labels) {
+    return new AlertFilter(labels, List.of(), _ -> true, true, true, true, true);
+  }
 }

@@ -9,15 +9,15 @@ import java.util.List;
 /// @param <T> the element type
 @FunctionalInterface
 public interface BatchedList<T> {
-    /// The next batch; empty at the end.
-    List<T> next() throws InterruptedException;
+  /// The next batch; empty at the end.
+  List<T> next() throws InterruptedException;
 
-    /// All remaining elements.
-    default List<T> rest() throws InterruptedException {
-        var all = new ArrayList<T>();
-        for (List<T> part = next(); !part.isEmpty(); part = next()) {
-            all.addAll(part);
-        }
-        return all;
+  /// All remaining elements.
+  default List<T> rest() throws InterruptedException {
+    var all = new ArrayList<T>();
+    for (List<T> part = next(); !part.isEmpty(); part = next()) {
+      all.addAll(part);
     }
+    return all;
+  }
 }

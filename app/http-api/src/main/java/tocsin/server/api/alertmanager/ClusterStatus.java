@@ -8,14 +8,14 @@ import java.util.List;
 /// @param status `ready`, `settling` or `disabled`
 /// @param peers sorted by name, including this member
 public record ClusterStatus(String name, String status, List<Peer> peers) {
-    /// Clustering is off.
-    public static final ClusterStatus DISABLED = new ClusterStatus("", "disabled", List.of());
+  /// Clustering is off.
+  public static final ClusterStatus DISABLED = new ClusterStatus("", "disabled", List.of());
 
-    /// Copies the peers.
-    public ClusterStatus {
-        peers = List.copyOf(peers);
-    }
+  /// Copies the peers.
+  public ClusterStatus {
+    peers = List.copyOf(peers);
+  }
 
-    /// A member.
-    public record Peer(String name, String address) {}
+  /// A member.
+  public record Peer(String name, String address) {}
 }

@@ -5,30 +5,28 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.util.function.Function;
 import tocsin.labels.Matcher;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
-
-import java.util.function.Function;
 
 /// `GET /api/v2/alerts/groups`.
 @Path("/api/v2/alerts/groups")
 @Scoped(Scoping.CONFINED)
 public final class GroupsResource {
-    private final Alerting alerting;
-    private final Function<String, Matcher> matchers;
+  private final Alerting alerting;
+  private final Function<String, Matcher> matchers;
 
-    /// Creates the resource.
-    public GroupsResource(Alerting alerting, Function<String, Matcher> matchers) {
-        this.alerting = alerting;
-        this.matchers = matchers;
-    }
+  /// Creates the resource.
+  public GroupsResource(Alerting alerting, Function<String, Matcher> matchers) {
+    this.alerting = alerting;
+    this.matchers = matchers;
+  }
 
-    /// Lists the groups that have a matching alert.
-    @GET
-    public Response list(@Context UriInfo uri) throws InterruptedException {
-        var filters = new Filters(uri.getQueryParameters(), matchers);
-        return AlertWriter.groups(alerting.groups(filters.alerts()));
-    }
+  /// Lists the groups that have a matching alert.
+  @GET
+  public Response list(@Context UriInfo uri) throws InterruptedException {
+    var filters = new Filters(uri.getQueryParameters(), matchers);
+    return AlertWriter.groups(alerting.groups(filters.alerts()));
+  }
 }

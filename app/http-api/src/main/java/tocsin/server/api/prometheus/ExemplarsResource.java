@@ -1,14 +1,17 @@
 package tocsin.server.api.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
-
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
 import tocsin.promql.ast.Expr;
@@ -20,84 +23,78 @@ import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.time.Instant;
-import java.util.List;
-import java.util.function.Function;
-
 /// `/query_exemplars`: the exemplars of the series that a query selects.
 @Path("/api/v1/query_exemplars")
 @Scoped(Scoping.CONFINED)
 public final class ExemplarsResource {
-    private final ExemplarSource source;
-    private final Function<String, Expr> parser;
+  private final ExemplarSource source;
+  private final Function<String, Expr> parser;
 
-    /// Creates the resource.
-    ///
-    /// @param parser parses an expression, or throws [ParseException]
-    public ExemplarsResource(ExemplarSource source, Function<String, Expr> parser) {
-        this.source = source;
-        this.parser = parser;
-    }
+  /// Creates the resource.
+  ///
+  /// @param parser parses an expression, or throws [ParseException]
+  public ExemplarsResource(ExemplarSource source, Function<String, Expr> parser) {
+    this.source = source;
+    this.parser = parser;
+  }
 
-    /// Returns the matching exemplars.
-    @GET
-    public Response query(@Context UriInfo uri) {
-        return answer(Parameters.of(uri));
-    }
+  /// Returns the matching exemplars.
+  @GET
+  public Response query(@Context UriInfo uri) {
+    return answer(Parameters.of(uri));
+  }
 
-    /// Also accepts form parameters.
-    @POST
-    @RequiresRole(Role.VIEWER)
-    public Response query(@Context UriInfo uri, InputStream form) throws IOException {
-        return answer(Parameters.of(uri, form));
-    }
+  /// Also accepts form parameters.
+  @POST
+  @RequiresRole(Role.VIEWER)
+  public Response query(@Context UriInfo uri, InputStream form) throws IOException {
+    return answer(Parameters.of(uri, form));
+  }
 
-    private Response answer(Parameters parameters) {
-        long from = parameters.time("start").map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
-        long to = parameters.time("end").map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
-        if (to < from) {
-            throw PromException.badData("end timestamp must not be before start timestamp");
-        }
-        List<List<Matcher>> selections;
-        try {
-            // `info` adds an implicit selector without matchers.
-            selections =
-                    Selectors.of(parser.apply(parameters.text("query"))).stream()
-                            .filter(each -> !each.isEmpty())
-                            .toList();
-        } catch (ParseException e) {
-            throw PromException.badData(String.valueOf(e.getMessage()));
-        }
-        if (selections.isEmpty()) {
-            return Response.noContent().build();
-        }
-        List<OfSeries> found = source.find(selections, from, to);
-        return Envelope.data(json -> {
-            json.writeStartArray();
-            for (OfSeries series : found) {
-                json.writeStartObject();
-                json.writeFieldName("seriesLabels");
-                RuleWriter.labels(json, series.series());
-                json.writeArrayFieldStart("exemplars");
-                exemplars(json, series.exemplars());
-                json.writeEndArray();
-                json.writeEndObject();
-            }
-            json.writeEndArray();
-        });
+  private Response answer(Parameters parameters) {
+    long from = parameters.time("start").map(Instant::toEpochMilli).orElse(Long.MIN_VALUE);
+    long to = parameters.time("end").map(Instant::toEpochMilli).orElse(Long.MAX_VALUE);
+    if (to < from) {
+      throw PromException.badData("end timestamp must not be before start timestamp");
     }
+    List<List<Matcher>> selections;
+    try {
+      // `info` adds an implicit selector without matchers.
+      selections =
+          Selectors.of(parser.apply(parameters.text("query"))).stream()
+              .filter(each -> !each.isEmpty())
+              .toList();
+    } catch (ParseException e) {
+      throw PromException.badData(String.valueOf(e.getMessage()));
+    }
+    if (selections.isEmpty()) {
+      return Response.noContent().build();
+    }
+    List<OfSeries> found = source.find(selections, from, to);
+    return Envelope.data(json -> {
+      json.writeStartArray();
+      for (OfSeries series : found) {
+        json.writeStartObject();
+        json.writeFieldName("seriesLabels");
+        RuleWriter.labels(json, series.series());
+        json.writeArrayFieldStart("exemplars");
+        exemplars(json, series.exemplars());
+        json.writeEndArray();
+        json.writeEndObject();
+      }
+      json.writeEndArray();
+    });
+  }
 
-    private static void exemplars(JsonGenerator json, List<Exemplar> exemplars) throws IOException {
-        for (Exemplar each : exemplars) {
-            json.writeStartObject();
-            json.writeFieldName("labels");
-            RuleWriter.labels(json, each.labels());
-            json.writeStringField("value", Numbers.sample(each.value()));
-            json.writeFieldName("timestamp");
-            json.writeNumber(Numbers.time(each.timestampMillis()));
-            json.writeEndObject();
-        }
+  private static void exemplars(JsonGenerator json, List<Exemplar> exemplars) throws IOException {
+    for (Exemplar each : exemplars) {
+      json.writeStartObject();
+      json.writeFieldName("labels");
+      RuleWriter.labels(json, each.labels());
+      json.writeStringField("value", Numbers.sample(each.value()));
+      json.writeFieldName("timestamp");
+      json.writeNumber(Numbers.time(each.timestampMillis()));
+      json.writeEndObject();
     }
+  }
 }

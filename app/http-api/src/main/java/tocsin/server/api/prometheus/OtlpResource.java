@@ -5,17 +5,6 @@ import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
-
-import org.jspecify.annotations.Nullable;
-
-import tocsin.config.web.Role;
-import tocsin.server.api.prometheus.OtlpWrite.Encoding;
-import tocsin.server.http.BoundedInput;
-import tocsin.server.http.ErrorShape;
-import tocsin.server.http.RequiresRole;
-import tocsin.server.http.Scoped;
-import tocsin.server.http.Scoping;
-
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,88 +13,85 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
+import org.jspecify.annotations.Nullable;
+import tocsin.config.web.Role;
+import tocsin.server.api.prometheus.OtlpWrite.Encoding;
+import tocsin.server.http.BoundedInput;
+import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequiresRole;
+import tocsin.server.http.Scoped;
+import tocsin.server.http.Scoping;
 
 /// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf or JSON. Rejected points are
 /// reported as a partial success.
 @Path("/api/v1/otlp/v1/metrics")
 @Scoped(Scoping.CONFINED)
 public final class OtlpResource {
-    private static final String PROTOBUF = "application/x-protobuf";
-    private static final String JSON = "application/json";
+  private static final String PROTOBUF = "application/x-protobuf";
+  private static final String JSON = "application/json";
 
-    private final Optional<OtlpWrite> storage;
-    private final MessageMemory memory;
+  private final Optional<OtlpWrite> storage;
+  private final MessageMemory memory;
 
-    /// Creates the resource; `storage` is empty if the receiver is disabled.
-    public OtlpResource(Optional<OtlpWrite> storage, MessageMemory memory) {
-        this.storage = storage;
-        this.memory = memory;
+  /// Creates the resource; `storage` is empty if the receiver is disabled.
+  public OtlpResource(Optional<OtlpWrite> storage, MessageMemory memory) {
+    this.storage = storage;
+    this.memory = memory;
+  }
+
+  /// Stores a request.
+  @POST
+  @RequiresRole(Role.SENDER)
+  public Response write(
+      @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,
+      InputStream body)
+      throws IOException {
+    if (storage.isEmpty()) {
+      return plain(404, "otlp write receiver needs to be enabled with --web.enable-otlp-receiver");
     }
-
-    /// Stores a request.
-    @POST
-    @RequiresRole(Role.SENDER)
-    public Response write(
-            @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
-            @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,
-            InputStream body)
-            throws IOException {
-        if (storage.isEmpty()) {
-            return plain(
-                    404, "otlp write receiver needs to be enabled with --web.enable-otlp-receiver");
-        }
-        String sent = encoding == null ? "" : encoding.toLowerCase(Locale.ROOT);
-        String mediaType =
-                type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
-        String problem = problem(mediaType, sent);
-        if (!problem.isEmpty()) {
-            return plain(400, problem);
-        }
-        Encoding format = mediaType.equals(JSON) ? Encoding.JSON : Encoding.PROTOBUF;
-        boolean gzip = sent.equals("gzip");
-        try (MessageMemory.Lease lease = memory.lease()) {
-            byte[] message = lease.read(gzip ? new GZIPInputStream(body) : body);
-            return answer(storage.get().write(format, message, lease::take), mediaType);
-        } catch (BoundedInput.TooLong e) {
-            return plain(413, String.valueOf(e.getMessage()));
-        } catch (ZipException e) {
-            return answer(storage.get().unreadable(format, "gzip: " + e.getMessage()), mediaType);
-        } catch (EOFException _) {
-            return answer(
-                    storage.get().unreadable(format, "the request body ends early"), mediaType);
-        }
+    String sent = encoding == null ? "" : encoding.toLowerCase(Locale.ROOT);
+    String mediaType = type == null ? "" : type.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    String problem = problem(mediaType, sent);
+    if (!problem.isEmpty()) {
+      return plain(400, problem);
     }
-
-    private static Response answer(OtlpWrite.Outcome outcome, String mediaType) {
-        int status =
-                switch (outcome) {
-                    case OtlpWrite.Outcome.Read _ -> 200;
-                    case OtlpWrite.Outcome.Unreadable _ -> 400;
-                    // OTLP senders retry 503, but not 500.
-                    case OtlpWrite.Outcome.Failed _ -> 503;
-                };
-        return Response.status(status).entity(outcome.body()).type(mediaType).build();
+    Encoding format = mediaType.equals(JSON) ? Encoding.JSON : Encoding.PROTOBUF;
+    boolean gzip = sent.equals("gzip");
+    try (MessageMemory.Lease lease = memory.lease()) {
+      byte[] message = lease.read(gzip ? new GZIPInputStream(body) : body);
+      return answer(storage.get().write(format, message, lease::take), mediaType);
+    } catch (BoundedInput.TooLong e) {
+      return plain(413, String.valueOf(e.getMessage()));
+    } catch (ZipException e) {
+      return answer(storage.get().unreadable(format, "gzip: " + e.getMessage()), mediaType);
+    } catch (EOFException _) {
+      return answer(storage.get().unreadable(format, "the request body ends early"), mediaType);
     }
+  }
 
-    /// Returns Prometheus's error message, or the empty string.
-    private static String problem(String type, String encoding) {
-        if (!type.equals(PROTOBUF) && !type.equals(JSON)) {
-            return "unsupported content type: "
-                    + type
-                    + ", supported: ["
-                    + JSON
-                    + ", "
-                    + PROTOBUF
-                    + "]";
-        }
-        return encoding.isEmpty() || encoding.equals("identity") || encoding.equals("gzip")
-                ? ""
-                : "unsupported compression: "
-                        + encoding
-                        + ". Only \"gzip\" or no compression supported";
-    }
+  private static Response answer(OtlpWrite.Outcome outcome, String mediaType) {
+    int status =
+        switch (outcome) {
+          case OtlpWrite.Outcome.Read _ -> 200;
+          case OtlpWrite.Outcome.Unreadable _ -> 400;
+          // OTLP senders retry 503, but not 500.
+          case OtlpWrite.Outcome.Failed _ -> 503;
+        };
+    return Response.status(status).entity(outcome.body()).type(mediaType).build();
+  }
 
-    private static Response plain(int status, String text) {
-        return ErrorShape.plain(status, text + "\n", List.of());
+  /// Returns Prometheus's error message, or the empty string.
+  private static String problem(String type, String encoding) {
+    if (!type.equals(PROTOBUF) && !type.equals(JSON)) {
+      return "unsupported content type: " + type + ", supported: [" + JSON + ", " + PROTOBUF + "]";
     }
+    return encoding.isEmpty() || encoding.equals("identity") || encoding.equals("gzip")
+        ? ""
+        : "unsupported compression: " + encoding + ". Only \"gzip\" or no compression supported";
+  }
+
+  private static Response plain(int status, String text) {
+    return ErrorShape.plain(status, text + "\n", List.of());
+  }
 }

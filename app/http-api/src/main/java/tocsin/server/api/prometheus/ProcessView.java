@@ -15,13 +15,13 @@ import java.util.function.Supplier;
 /// @param retention the sample retention
 /// @param gauges looks up a metric's value by name
 public record ProcessView(
-        String version,
-        Instant started,
-        SequencedMap<String, String> flags,
-        Supplier<String> config,
-        Supplier<Duration> retention,
-        Function<String, OptionalDouble> gauges) {
-    double gauge(String name) {
-        return gauges.apply(name).orElse(0);
-    }
+    String version,
+    Instant started,
+    SequencedMap<String, String> flags,
+    Supplier<String> config,
+    Supplier<Duration> retention,
+    Function<String, OptionalDouble> gauges) {
+  double gauge(String name) {
+    return gauges.apply(name).orElse(0);
+  }
 }

@@ -6,10 +6,13 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.Response.ResponseBuilder;
-
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.config.web.Role;
 import tocsin.server.api.prometheus.RemoteWrite.Outcome;
 import tocsin.server.api.prometheus.RemoteWrite.Protocol;
@@ -19,104 +22,90 @@ import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-
 /// `POST /api/v1/write`: remote write 1.0 and 2.0.
 @Path("/api/v1/write")
 @Scoped(Scoping.CONFINED)
 public final class WriteResource {
-    private final RemoteWrite storage;
-    private final MessageMemory memory;
+  private final RemoteWrite storage;
+  private final MessageMemory memory;
 
-    /// Writes into this storage.
-    public WriteResource(RemoteWrite storage, MessageMemory memory) {
-        this.storage = storage;
-        this.memory = memory;
-    }
+  /// Writes into this storage.
+  public WriteResource(RemoteWrite storage, MessageMemory memory) {
+    this.storage = storage;
+    this.memory = memory;
+  }
 
-    /// Stores a request.
-    @POST
-    @RequiresRole(Role.SENDER)
-    public Response write(
-            @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
-            @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,
-            InputStream body)
-            throws IOException {
-        if (encoding != null && !encoding.isEmpty() && !encoding.equalsIgnoreCase("snappy")) {
-            return plain(
-                    415,
-                    encoding
-                            + " encoding (compression) is not accepted by this server; only snappy"
-                            + " is acceptable");
-        }
-        Optional<Protocol> protocol = protocol(type == null ? "" : type);
-        if (protocol.isEmpty()) {
-            return plain(415, type + " media type is not accepted by this server");
-        }
-        try (MessageMemory.Lease lease = memory.lease()) {
-            return answer(protocol.get(), storage.write(protocol.get(), Snappy.read(body, lease)));
-        } catch (BoundedInput.TooLong e) {
-            return plain(413, String.valueOf(e.getMessage()));
-        } catch (IllegalArgumentException e) {
-            return plain(400, String.valueOf(e.getMessage()));
-        }
+  /// Stores a request.
+  @POST
+  @RequiresRole(Role.SENDER)
+  public Response write(
+      @HeaderParam(HttpHeaders.CONTENT_ENCODING) @Nullable String encoding,
+      @HeaderParam(HttpHeaders.CONTENT_TYPE) @Nullable String type,
+      InputStream body)
+      throws IOException {
+    if (encoding != null && !encoding.isEmpty() && !encoding.equalsIgnoreCase("snappy")) {
+      return plain(
+          415,
+          encoding
+              + " encoding (compression) is not accepted by this server; only snappy"
+              + " is acceptable");
     }
+    Optional<Protocol> protocol = protocol(type == null ? "" : type);
+    if (protocol.isEmpty()) {
+      return plain(415, type + " media type is not accepted by this server");
+    }
+    try (MessageMemory.Lease lease = memory.lease()) {
+      return answer(protocol.get(), storage.write(protocol.get(), Snappy.read(body, lease)));
+    } catch (BoundedInput.TooLong e) {
+      return plain(413, String.valueOf(e.getMessage()));
+    } catch (IllegalArgumentException e) {
+      return plain(400, String.valueOf(e.getMessage()));
+    }
+  }
 
-    /// The protocol of a media type, in any spelling that RFC 9110 allows; 1.0 by default.
-    private static Optional<Protocol> protocol(String type) {
-        if (type.isBlank()) {
-            return Optional.of(Protocol.V1);
-        }
-        var parameters = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
-        if (!"application/x-protobuf"
-                .equalsIgnoreCase(HttpField.getValueParameters(type.strip(), parameters))) {
-            return Optional.empty();
-        }
-        return switch (parameters.getOrDefault("proto", "prometheus.WriteRequest")) {
-            case "prometheus.WriteRequest" -> Optional.of(Protocol.V1);
-            case "io.prometheus.write.v2.Request" -> Optional.of(Protocol.V2);
-            case null, default -> Optional.empty();
-        };
+  /// The protocol of a media type, in any spelling that RFC 9110 allows; 1.0 by default.
+  private static Optional<Protocol> protocol(String type) {
+    if (type.isBlank()) {
+      return Optional.of(Protocol.V1);
     }
+    var parameters = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+    if (!"application/x-protobuf"
+        .equalsIgnoreCase(HttpField.getValueParameters(type.strip(), parameters))) {
+      return Optional.empty();
+    }
+    return switch (parameters.getOrDefault("proto", "prometheus.WriteRequest")) {
+      case "prometheus.WriteRequest" -> Optional.of(Protocol.V1);
+      case "io.prometheus.write.v2.Request" -> Optional.of(Protocol.V2);
+      case null, default -> Optional.empty();
+    };
+  }
 
-    private static Response answer(Protocol protocol, Outcome outcome) {
-        return switch (outcome) {
-            case Outcome.Written(long samples, long histograms, long exemplars) ->
-                    counted(Response.noContent(), protocol, samples, histograms, exemplars);
-            case Outcome.Refused(var reasons, long samples, long histograms, long exemplars) ->
-                    counted(
-                            text(400, String.join("\n", reasons)),
-                            protocol,
-                            samples,
-                            histograms,
-                            exemplars);
-            case Outcome.Failed(String reason) -> counted(text(500, reason), protocol, 0, 0, 0);
-        };
-    }
+  private static Response answer(Protocol protocol, Outcome outcome) {
+    return switch (outcome) {
+      case Outcome.Written(long samples, long histograms, long exemplars) ->
+          counted(Response.noContent(), protocol, samples, histograms, exemplars);
+      case Outcome.Refused(var reasons, long samples, long histograms, long exemplars) ->
+          counted(text(400, String.join("\n", reasons)), protocol, samples, histograms, exemplars);
+      case Outcome.Failed(String reason) -> counted(text(500, reason), protocol, 0, 0, 0);
+    };
+  }
 
-    private static Response counted(
-            ResponseBuilder response,
-            Protocol protocol,
-            long samples,
-            long histograms,
-            long exemplars) {
-        if (protocol == Protocol.V2) {
-            response.header("X-Prometheus-Remote-Write-Samples-Written", samples)
-                    .header("X-Prometheus-Remote-Write-Histograms-Written", histograms)
-                    .header("X-Prometheus-Remote-Write-Exemplars-Written", exemplars);
-        }
-        return response.build();
+  private static Response counted(
+      ResponseBuilder response, Protocol protocol, long samples, long histograms, long exemplars) {
+    if (protocol == Protocol.V2) {
+      response
+          .header("X-Prometheus-Remote-Write-Samples-Written", samples)
+          .header("X-Prometheus-Remote-Write-Histograms-Written", histograms)
+          .header("X-Prometheus-Remote-Write-Exemplars-Written", exemplars);
     }
+    return response.build();
+  }
 
-    private static ResponseBuilder text(int status, String text) {
-        return Response.fromResponse(plain(status, text));
-    }
+  private static ResponseBuilder text(int status, String text) {
+    return Response.fromResponse(plain(status, text));
+  }
 
-    private static Response plain(int status, String text) {
-        return ErrorShape.plain(status, text + "\n", List.of());
-    }
+  private static Response plain(int status, String text) {
+    return ErrorShape.plain(status, text + "\n", List.of());
+  }
 }

@@ -1,7 +1,11 @@
 package tocsin.server.api.scopes;
 
 import com.google.common.base.Suppliers;
-
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import tocsin.labels.Scope;
 import tocsin.problem.Absence;
 import tocsin.problem.ListedProblem;
@@ -10,47 +14,41 @@ import tocsin.problem.ProblemKind;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.ProblemService;
 
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
-
 /// The problems that a scope sees: those with its label, and those of the receivers that only its
 /// alerts reach.
 public record VisibleProblems(
-        Supplier<List<ListedProblem>> all,
-        BiFunction<Absence, String, CompletableFuture<Void>> retirement,
-        TeamRouting routing)
-        implements ProblemService {
-    @Override
-    public List<ListedProblem> within(Optional<Scope> scope) {
-        if (scope.isEmpty()) {
-            return all.get();
-        }
-        Supplier<VisibleRouting> visible = Suppliers.memoize(() -> routing.visibleTo(scope.get()));
-        return all.get().stream()
-                .filter(each -> {
-                    Problem problem = each.problem();
-                    boolean isOfReceiver =
-                            problem.kind() == ProblemKind.RECEIVER_FAILING
-                                    || problem.kind() == ProblemKind.PAGING_FAILED;
-                    return isOfReceiver
-                            ? visible.get().monitors(problem.subject().get("receiver"))
-                            : scope.get().contains(problem.subject());
-                })
-                .toList();
+    Supplier<List<ListedProblem>> all,
+    BiFunction<Absence, String, CompletableFuture<Void>> retirement,
+    TeamRouting routing)
+    implements ProblemService {
+  @Override
+  public List<ListedProblem> within(Optional<Scope> scope) {
+    if (scope.isEmpty()) {
+      return all.get();
     }
+    Supplier<VisibleRouting> visible = Suppliers.memoize(() -> routing.visibleTo(scope.get()));
+    return all.get().stream()
+        .filter(each -> {
+          Problem problem = each.problem();
+          boolean isOfReceiver =
+              problem.kind() == ProblemKind.RECEIVER_FAILING
+                  || problem.kind() == ProblemKind.PAGING_FAILED;
+          return isOfReceiver
+              ? visible.get().monitors(problem.subject().get("receiver"))
+              : scope.get().contains(problem.subject());
+        })
+        .toList();
+  }
 
-    @Override
-    public Optional<ListedProblem> retire(Optional<Scope> scope, String id, String author)
-            throws InterruptedException {
-        for (ListedProblem each : within(scope)) {
-            if (each.absence().isPresent() && each.absence().get().id().equals(id)) {
-                LoopCalls.await(retirement.apply(each.absence().get(), author));
-                return Optional.of(each);
-            }
-        }
-        return Optional.empty();
+  @Override
+  public Optional<ListedProblem> retire(Optional<Scope> scope, String id, String author)
+      throws InterruptedException {
+    for (ListedProblem each : within(scope)) {
+      if (each.absence().isPresent() && each.absence().get().id().equals(id)) {
+        LoopCalls.await(retirement.apply(each.absence().get(), author));
+        return Optional.of(each);
+      }
     }
+    return Optional.empty();
+  }
 }

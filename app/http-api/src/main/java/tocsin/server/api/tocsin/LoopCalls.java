@@ -1,31 +1,30 @@
 package tocsin.server.api.tocsin;
 
-import tocsin.loop.EventLoop;
-
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import tocsin.loop.EventLoop;
 
 /// Lets a request wait for work on an event loop.
 
 public final class LoopCalls {
-    private LoopCalls() {}
+  private LoopCalls() {}
 
-    /// Starts work on a loop, and waits for its result.
-    public static <T> T await(EventLoop loop, Supplier<CompletionStage<T>> work)
-            throws InterruptedException {
-        return await(loop.ask(work).thenCompose(result -> result));
-    }
+  /// Starts work on a loop, and waits for its result.
+  public static <T> T await(EventLoop loop, Supplier<CompletionStage<T>> work)
+      throws InterruptedException {
+    return await(loop.ask(work).thenCompose(result -> result));
+  }
 
-    /// Rethrows the cause, so that a disk error or a full loop gets its usual response.
-    public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause
-                    ? cause
-                    : new IllegalStateException(String.valueOf(e.getMessage()), e);
-        }
+  /// Rethrows the cause, so that a disk error or a full loop gets its usual response.
+  public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof RuntimeException cause
+          ? cause
+          : new IllegalStateException(String.valueOf(e.getMessage()), e);
     }
+  }
 }

@@ -1,7 +1,6 @@
 package tocsin.server.api.tocsin;
 
 import com.google.common.collect.Lists;
-
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -12,9 +11,11 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.WebApplicationException;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
-
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.config.web.Role;
 import tocsin.integration.WordingException;
 import tocsin.notify.SendResult.Delivered;
@@ -33,182 +34,167 @@ import tocsin.server.responses.TemplateDataResponse;
 import tocsin.template.TemplateData.AlertFacts;
 import tocsin.template.TemplateData.Facts;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-
 /// Receiver health, test notifications and template previews.
 @Path("/api/tocsin/v1")
 @Scoped(Scoping.CONFINED)
 public final class ReceiversResource {
-    private final OutboxService outbox;
+  private final OutboxService outbox;
 
-    public ReceiversResource(OutboxService outbox) {
-        this.outbox = outbox;
-    }
+  public ReceiversResource(OutboxService outbox) {
+    this.outbox = outbox;
+  }
 
-    /// Every integration of every receiver.
-    @GET
-    @Path("receivers")
-    public Response list() throws InterruptedException {
-        return JsonAnswer.of(Lists.transform(ReceiverHealth.of(outbox), ReceiversResource::health));
-    }
+  /// Every integration of every receiver.
+  @GET
+  @Path("receivers")
+  public Response list() throws InterruptedException {
+    return JsonAnswer.of(Lists.transform(ReceiverHealth.of(outbox), ReceiversResource::health));
+  }
 
-    private static IntegrationResponse health(Line line) {
-        return new IntegrationResponse(
-                line.place().receiver(),
-                line.place().integration(),
-                line.place().index(),
-                line.sendResolved(),
-                line.health().lastSuccess(),
-                line.health()
-                        .lastFailure()
-                        .map(last ->
-                                new IntegrationResponse.Failure(
-                                        last.at(), last.reason(), last.cause())),
-                line.health().attempts(),
-                line.health().failures(),
-                line.health().latency().toNanos() / 1e9,
-                line.queued(),
-                line.pending(),
-                line.dead(),
-                line.oldest().toNanos() / 1e9,
-                line.pausedUntil(),
-                Lists.transform(
-                        line.degradations(),
-                        each ->
-                                new IntegrationResponse.Degradation(
-                                        each.at(), each.cause().label(), each.detail())));
-    }
+  private static IntegrationResponse health(Line line) {
+    return new IntegrationResponse(
+        line.place().receiver(),
+        line.place().integration(),
+        line.place().index(),
+        line.sendResolved(),
+        line.health().lastSuccess(),
+        line.health()
+            .lastFailure()
+            .map(last -> new IntegrationResponse.Failure(last.at(), last.reason(), last.cause())),
+        line.health().attempts(),
+        line.health().failures(),
+        line.health().latency().toNanos() / 1e9,
+        line.queued(),
+        line.pending(),
+        line.dead(),
+        line.oldest().toNanos() / 1e9,
+        line.pausedUntil(),
+        Lists.transform(
+            line.degradations(),
+            each ->
+                new IntegrationResponse.Degradation(
+                    each.at(), each.cause().label(), each.detail())));
+  }
 
-    /// Whom one receiver, or each, would notify of a new alert.
-    @GET
-    @Path("receivers/steps")
-    public Response steps(
-            @QueryParam("name") @Nullable String name,
-            @QueryParam("at") @DefaultValue("") String time) {
-        Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
-        List<String> names = outbox.receiverNames();
-        if (name != null && !names.contains(name)) {
-            throw JsonAnswer.refused(404, "there is no receiver \"" + name + "\"");
-        }
-        var all = new ArrayList<StepsResponse>();
-        for (String each : name == null ? names : List.of(name)) {
-            all.add(
-                    new StepsResponse(
-                            each,
-                            outbox.reach().discards(each),
-                            ReceiverSteps.of(outbox, each, at)));
-        }
-        return JsonAnswer.of(all);
+  /// Whom one receiver, or each, would notify of a new alert.
+  @GET
+  @Path("receivers/steps")
+  public Response steps(
+      @QueryParam("name") @Nullable String name, @QueryParam("at") @DefaultValue("") String time) {
+    Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
+    List<String> names = outbox.receiverNames();
+    if (name != null && !names.contains(name)) {
+      throw JsonAnswer.refused(404, "there is no receiver \"" + name + "\"");
     }
+    var all = new ArrayList<StepsResponse>();
+    for (String each : name == null ? names : List.of(name)) {
+      all.add(
+          new StepsResponse(
+              each, outbox.reach().discards(each), ReceiverSteps.of(outbox, each, at)));
+    }
+    return JsonAnswer.of(all);
+  }
 
-    /// Tests a receiver whose name does not fit in a path. The Prometheus Operator uses slashes.
-    @POST
-    @Path("receivers/test")
-    public Response testNamed(@QueryParam("name") @Nullable String name)
-            throws InterruptedException {
-        if (name == null) {
-            throw JsonAnswer.refused(400, "name: expected the name of a receiver");
-        }
-        return test(name);
+  /// Tests a receiver whose name does not fit in a path. The Prometheus Operator uses slashes.
+  @POST
+  @Path("receivers/test")
+  public Response testNamed(@QueryParam("name") @Nullable String name) throws InterruptedException {
+    if (name == null) {
+      throw JsonAnswer.refused(400, "name: expected the name of a receiver");
     }
+    return test(name);
+  }
 
-    /// Sends a test notification to each integration of a receiver, and returns the results.
-    @POST
-    @Path("receivers/{name}/test")
-    public Response test(@PathParam("name") String name) throws InterruptedException {
-        List<Tested> tested =
-                outbox.test(name)
-                        .orElseThrow(() ->
-                                JsonAnswer.refused(404, "there is no receiver \"" + name + "\""));
-        return JsonAnswer.of(Lists.transform(tested, ReceiversResource::result));
-    }
+  /// Sends a test notification to each integration of a receiver, and returns the results.
+  @POST
+  @Path("receivers/{name}/test")
+  public Response test(@PathParam("name") String name) throws InterruptedException {
+    List<Tested> tested =
+        outbox
+            .test(name)
+            .orElseThrow(() -> JsonAnswer.refused(404, "there is no receiver \"" + name + "\""));
+    return JsonAnswer.of(Lists.transform(tested, ReceiversResource::result));
+  }
 
-    private static ReceiverTestResponse result(Tested tested) {
-        return switch (tested.delivery()) {
-            case Delivered delivered ->
-                    result(tested, "delivered", Optional.empty(), delivered.reply());
-            case Retryable(_, var reason, String cause, _) ->
-                    result(tested, "failed", Optional.of(reason.label()), cause);
-            case Refused(var reason, String cause) ->
-                    result(tested, "refused", Optional.of(reason.label()), cause);
-        };
-    }
+  private static ReceiverTestResponse result(Tested tested) {
+    return switch (tested.delivery()) {
+      case Delivered delivered -> result(tested, "delivered", Optional.empty(), delivered.reply());
+      case Retryable(_, var reason, String cause, _) ->
+          result(tested, "failed", Optional.of(reason.label()), cause);
+      case Refused(var reason, String cause) ->
+          result(tested, "refused", Optional.of(reason.label()), cause);
+    };
+  }
 
-    private static ReceiverTestResponse result(
-            Tested tested, String outcome, Optional<String> reason, String detail) {
-        return new ReceiverTestResponse(
-                tested.place().integration(),
-                tested.place().index(),
-                outcome,
-                reason,
-                detail,
-                tested.took().toNanos() / 1e9);
-    }
+  private static ReceiverTestResponse result(
+      Tested tested, String outcome, Optional<String> reason, String detail) {
+    return new ReceiverTestResponse(
+        tested.place().integration(),
+        tested.place().index(),
+        outcome,
+        reason,
+        detail,
+        tested.took().toNanos() / 1e9);
+  }
 
-    /// The template data of a current or past group, in Alertmanager's format.
-    @GET
-    @Path("template/data")
-    @RequiresRole(Role.EDITOR)
-    public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
-        if (group == null || group.isEmpty()) {
-            throw JsonAnswer.refused(400, "group: expected a group's key");
-        }
-        Facts facts = outbox.facts(group).orElseThrow(() -> unknown(group));
-        return JsonAnswer.of(
-                new TemplateDataResponse(
-                        facts.receiver(),
-                        facts.status(),
-                        Lists.transform(facts.alerts(), ReceiversResource::alert),
-                        facts.reason(),
-                        facts.groupLabels().toMap(),
-                        facts.commonLabels().toMap(),
-                        facts.commonAnnotations().toMap(),
-                        facts.routeLabels().toMap(),
-                        facts.externalUrl()));
+  /// The template data of a current or past group, in Alertmanager's format.
+  @GET
+  @Path("template/data")
+  @RequiresRole(Role.EDITOR)
+  public Response data(@QueryParam("group") @Nullable String group) throws InterruptedException {
+    if (group == null || group.isEmpty()) {
+      throw JsonAnswer.refused(400, "group: expected a group's key");
     }
+    Facts facts = outbox.facts(group).orElseThrow(() -> unknown(group));
+    return JsonAnswer.of(
+        new TemplateDataResponse(
+            facts.receiver(),
+            facts.status(),
+            Lists.transform(facts.alerts(), ReceiversResource::alert),
+            facts.reason(),
+            facts.groupLabels().toMap(),
+            facts.commonLabels().toMap(),
+            facts.commonAnnotations().toMap(),
+            facts.routeLabels().toMap(),
+            facts.externalUrl()));
+  }
 
-    private static TemplateDataResponse.Alert alert(AlertFacts alert) {
-        return new TemplateDataResponse.Alert(
-                alert.status(),
-                alert.labels().toMap(),
-                alert.annotations().toMap(),
-                alert.startsAt().toOffsetDateTime().toString(),
-                alert.endsAt()
-                        .map(end -> end.toOffsetDateTime().toString())
-                        .orElse("0001-01-01T00:00:00Z"),
-                alert.generatorUrl(),
-                alert.fingerprint());
-    }
+  private static TemplateDataResponse.Alert alert(AlertFacts alert) {
+    return new TemplateDataResponse.Alert(
+        alert.status(),
+        alert.labels().toMap(),
+        alert.annotations().toMap(),
+        alert.startsAt().toOffsetDateTime().toString(),
+        alert.endsAt().map(end -> end.toOffsetDateTime().toString()).orElse("0001-01-01T00:00:00Z"),
+        alert.generatorUrl(),
+        alert.fingerprint());
+  }
 
-    /// Renders the template in the request body for a group.
-    @POST
-    @Path("template/render")
-    @Consumes(MediaType.WILDCARD)
-    public Response render(
-            @QueryParam("group") @Nullable String group,
-            @QueryParam("type") @Nullable String type,
-            String template)
-            throws InterruptedException {
-        if (group == null || group.isEmpty()) {
-            throw JsonAnswer.refused(400, "group: expected a group's key");
-        }
-        if (type != null && !type.equals("text") && !type.equals("html")) {
-            throw JsonAnswer.refused(400, "type: expected text or html, got \"" + type + "\"");
-        }
-        try {
-            String text =
-                    outbox.render(group, template, "html".equals(type))
-                            .orElseThrow(() -> unknown(group));
-            return Response.ok(text, "text/plain; charset=utf-8").build();
-        } catch (WordingException e) {
-            throw JsonAnswer.refused(422, String.valueOf(e.getMessage()));
-        }
+  /// Renders the template in the request body for a group.
+  @POST
+  @Path("template/render")
+  @Consumes(MediaType.WILDCARD)
+  public Response render(
+      @QueryParam("group") @Nullable String group,
+      @QueryParam("type") @Nullable String type,
+      String template)
+      throws InterruptedException {
+    if (group == null || group.isEmpty()) {
+      throw JsonAnswer.refused(400, "group: expected a group's key");
     }
+    if (type != null && !type.equals("text") && !type.equals("html")) {
+      throw JsonAnswer.refused(400, "type: expected text or html, got \"" + type + "\"");
+    }
+    try {
+      String text =
+          outbox.render(group, template, "html".equals(type)).orElseThrow(() -> unknown(group));
+      return Response.ok(text, "text/plain; charset=utf-8").build();
+    } catch (WordingException e) {
+      throw JsonAnswer.refused(422, String.valueOf(e.getMessage()));
+    }
+  }
 
-    private static WebApplicationException unknown(String group) {
-        return JsonAnswer.refused(404, "unknown group \"" + group + "\"");
-    }
+  private static WebApplicationException unknown(String group) {
+    return JsonAnswer.refused(404, "unknown group \"" + group + "\"");
+  }
 }

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
-
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.DefaultValue;
 import jakarta.ws.rs.GET;
@@ -14,7 +13,14 @@ import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import tocsin.labels.Quoting;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.Roster;
@@ -32,190 +38,179 @@ import tocsin.server.responses.OverrideResponse;
 import tocsin.server.responses.ScheduleResponse;
 import tocsin.server.responses.ShiftResponse;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.Set;
-
 /// `/api/tocsin/v1/schedules`: who is on call, and overrides. The name of a team's schedule has
 /// slashes.
 @Path("/api/tocsin/v1/schedules")
 @Scoped(Scoping.CONFINED)
 public final class SchedulesResource {
-    private static final ObjectMapper JSON =
-            new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-    private static final Set<String> FIELDS =
-            Set.of("add", "remove", "startsAt", "endsAt", "comment", "createdBy");
-    private static final Duration DEFAULT_PERIOD = Duration.ofDays(28);
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final Set<String> FIELDS =
+      Set.of("add", "remove", "startsAt", "endsAt", "comment", "createdBy");
+  private static final Duration DEFAULT_PERIOD = Duration.ofDays(28);
 
-    private final Rosters rosters;
-    private final EventLoop loop;
+  private final Rosters rosters;
+  private final EventLoop loop;
 
-    public SchedulesResource(Rosters rosters, EventLoop loop) {
-        this.rosters = rosters;
-        this.loop = loop;
+  public SchedulesResource(Rosters rosters, EventLoop loop) {
+    this.rosters = rosters;
+    this.loop = loop;
+  }
+
+  @GET
+  public Response list(@QueryParam("at") @DefaultValue("") String time) {
+    Instant at = time("at", time).orElseGet(loop::now);
+    return JsonAnswer.of(
+        rosters.all().stream()
+            .filter(SchedulesResource::isVisible)
+            .map(roster ->
+                new ScheduleResponse(
+                    roster.schedule().name(),
+                    List.copyOf(roster.at(at).keySet()),
+                    roster.next(at),
+                    roster.backup(at),
+                    roster.until(at)))
+            .toList());
+  }
+
+  @GET
+  @Path("{name: .+}/shifts")
+  public Response shifts(
+      @PathParam("name") String name,
+      @QueryParam("since") @DefaultValue("") String since,
+      @QueryParam("until") @DefaultValue("") String until) {
+    Roster roster = find(name);
+    Instant from = time("since", since).orElseGet(loop::now);
+    Instant to = time("until", until).orElse(from.plus(DEFAULT_PERIOD));
+    if (!to.isAfter(from) || to.isAfter(from.plus(Roster.HORIZON))) {
+      throw JsonAnswer.refused(400, "until: must be after since, by at most a year");
     }
-
-    @GET
-    public Response list(@QueryParam("at") @DefaultValue("") String time) {
-        Instant at = time("at", time).orElseGet(loop::now);
-        return JsonAnswer.of(
-                rosters.all().stream()
-                        .filter(SchedulesResource::isVisible)
-                        .map(roster ->
-                                new ScheduleResponse(
-                                        roster.schedule().name(),
-                                        List.copyOf(roster.at(at).keySet()),
-                                        roster.next(at),
-                                        roster.backup(at),
-                                        roster.until(at)))
-                        .toList());
+    try {
+      return JsonAnswer.of(Lists.transform(roster.shifts(from, to), SchedulesResource::shift));
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
+  }
 
-    @GET
-    @Path("{name: .+}/shifts")
-    public Response shifts(
-            @PathParam("name") String name,
-            @QueryParam("since") @DefaultValue("") String since,
-            @QueryParam("until") @DefaultValue("") String until) {
-        Roster roster = find(name);
-        Instant from = time("since", since).orElseGet(loop::now);
-        Instant to = time("until", until).orElse(from.plus(DEFAULT_PERIOD));
-        if (!to.isAfter(from) || to.isAfter(from.plus(Roster.HORIZON))) {
-            throw JsonAnswer.refused(400, "until: must be after since, by at most a year");
-        }
-        try {
-            return JsonAnswer.of(
-                    Lists.transform(roster.shifts(from, to), SchedulesResource::shift));
-        } catch (IllegalArgumentException e) {
-            throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
-        }
-    }
+  private static ShiftResponse shift(Shift shift) {
+    return new ShiftResponse(
+        shift.person(),
+        shift.startsAt(),
+        shift.endsAt(),
+        shift.source().name().toLowerCase(Locale.ROOT));
+  }
 
-    private static ShiftResponse shift(Shift shift) {
-        return new ShiftResponse(
-                shift.person(),
-                shift.startsAt(),
-                shift.endsAt(),
-                shift.source().name().toLowerCase(Locale.ROOT));
+  @GET
+  @Path("{name: .+}/calendar.ics")
+  public Response export(
+      @PathParam("name") String name, @QueryParam("person") @DefaultValue("") String person) {
+    Roster roster = find(name);
+    try {
+      Optional<String> only =
+          Optional.of(person)
+              .filter(text -> !text.isEmpty())
+              .map(text -> Rosters.known(roster.schedule(), text));
+      return Response.ok(
+              CalendarExport.of(roster, only, loop.now()), "text/calendar; charset=utf-8")
+          .header("Cache-Control", "no-store")
+          .build();
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
+  }
 
-    @GET
-    @Path("{name: .+}/calendar.ics")
-    public Response export(
-            @PathParam("name") String name, @QueryParam("person") @DefaultValue("") String person) {
-        Roster roster = find(name);
-        try {
-            Optional<String> only =
-                    Optional.of(person)
-                            .filter(text -> !text.isEmpty())
-                            .map(text -> Rosters.known(roster.schedule(), text));
-            return Response.ok(
-                            CalendarExport.of(roster, only, loop.now()),
-                            "text/calendar; charset=utf-8")
-                    .header("Cache-Control", "no-store")
-                    .build();
-        } catch (IllegalArgumentException e) {
-            throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
-        }
-    }
+  @GET
+  @Path("{name: .+}/overrides")
+  public Response overrides(@PathParam("name") String name) {
+    return JsonAnswer.of(
+        find(name).overrides().stream()
+            .filter(each -> each.isCurrent(loop.now()))
+            .map(SchedulesResource::override)
+            .toList());
+  }
 
-    @GET
-    @Path("{name: .+}/overrides")
-    public Response overrides(@PathParam("name") String name) {
-        return JsonAnswer.of(
-                find(name).overrides().stream()
-                        .filter(each -> each.isCurrent(loop.now()))
-                        .map(SchedulesResource::override)
-                        .toList());
-    }
+  private static OverrideResponse override(ShiftOverride each) {
+    return new OverrideResponse(
+        each.id(),
+        each.startsAt(),
+        each.endsAt(),
+        each.comment(),
+        each.createdBy(),
+        each.add(),
+        each.remove());
+  }
 
-    private static OverrideResponse override(ShiftOverride each) {
-        return new OverrideResponse(
-                each.id(),
-                each.startsAt(),
-                each.endsAt(),
-                each.comment(),
-                each.createdBy(),
-                each.add(),
-                each.remove());
+  @POST
+  @Path("{name: .+}/overrides")
+  public Response add(@PathParam("name") String name, String body) throws InterruptedException {
+    Roster roster = find(name);
+    try {
+      Rosters.Request request = request(JSON.readTree(body));
+      String id = LoopCalls.await(loop, () -> rosters.add(roster.schedule(), request));
+      return JsonAnswer.of(201, new IdResponse(id));
+    } catch (JsonProcessingException e) {
+      throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
+  }
 
-    @POST
-    @Path("{name: .+}/overrides")
-    public Response add(@PathParam("name") String name, String body) throws InterruptedException {
-        Roster roster = find(name);
-        try {
-            Rosters.Request request = request(JSON.readTree(body));
-            String id = LoopCalls.await(loop, () -> rosters.add(roster.schedule(), request));
-            return JsonAnswer.of(201, new IdResponse(id));
-        } catch (JsonProcessingException e) {
-            throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
-        } catch (IllegalArgumentException e) {
-            throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
-        }
+  @DELETE
+  @Path("{name: .+}/overrides/{id}")
+  public Response delete(@PathParam("name") String name, @PathParam("id") String id)
+      throws InterruptedException {
+    Roster roster = find(name);
+    boolean found = LoopCalls.await(loop, () -> rosters.delete(roster.schedule(), id));
+    if (!found) {
+      throw JsonAnswer.refused(404, "the override " + Quoting.quote(id) + " does not exist");
     }
+    return JsonAnswer.of(new IdResponse(id));
+  }
 
-    @DELETE
-    @Path("{name: .+}/overrides/{id}")
-    public Response delete(@PathParam("name") String name, @PathParam("id") String id)
-            throws InterruptedException {
-        Roster roster = find(name);
-        boolean found = LoopCalls.await(loop, () -> rosters.delete(roster.schedule(), id));
-        if (!found) {
-            throw JsonAnswer.refused(404, "the override " + Quoting.quote(id) + " does not exist");
-        }
-        return JsonAnswer.of(new IdResponse(id));
+  private Rosters.Request request(JsonNode posted) {
+    for (var field : posted.properties()) {
+      if (!FIELDS.contains(field.getKey())) {
+        throw JsonAnswer.refused(400, "unknown field " + Quoting.quote(field.getKey()));
+      }
+      if (!field.getValue().isTextual() && !field.getValue().isNull()) {
+        throw JsonAnswer.refused(400, field.getKey() + ": expected a string");
+      }
     }
+    String user = Caller.current().name();
+    return new Rosters.Request(
+        Optional.of(posted.path("add").asText("")).filter(text -> !text.isEmpty()),
+        Optional.of(posted.path("remove").asText("")).filter(text -> !text.isEmpty()),
+        time("startsAt", posted.path("startsAt").asText("")).orElseGet(loop::now),
+        time("endsAt", posted.path("endsAt").asText(""))
+            .orElseThrow(() -> JsonAnswer.refused(400, "endsAt is missing")),
+        posted.path("comment").asText(""),
+        user.isEmpty() ? posted.path("createdBy").asText("") : user);
+  }
 
-    private Rosters.Request request(JsonNode posted) {
-        for (var field : posted.properties()) {
-            if (!FIELDS.contains(field.getKey())) {
-                throw JsonAnswer.refused(400, "unknown field " + Quoting.quote(field.getKey()));
-            }
-            if (!field.getValue().isTextual() && !field.getValue().isNull()) {
-                throw JsonAnswer.refused(400, field.getKey() + ": expected a string");
-            }
-        }
-        String user = Caller.current().name();
-        return new Rosters.Request(
-                Optional.of(posted.path("add").asText("")).filter(text -> !text.isEmpty()),
-                Optional.of(posted.path("remove").asText("")).filter(text -> !text.isEmpty()),
-                time("startsAt", posted.path("startsAt").asText("")).orElseGet(loop::now),
-                time("endsAt", posted.path("endsAt").asText(""))
-                        .orElseThrow(() -> JsonAnswer.refused(400, "endsAt is missing")),
-                posted.path("comment").asText(""),
-                user.isEmpty() ? posted.path("createdBy").asText("") : user);
+  static Optional<Instant> time(String field, String text) {
+    if (text.isEmpty()) {
+      return Optional.empty();
     }
+    String problem = field + ": expected a time such as 2027-03-22T09:00:00Z";
+    if (!Character.isDigit(text.charAt(0))) {
+      throw JsonAnswer.refused(400, problem);
+    }
+    try {
+      return Optional.of(OffsetDateTime.parse(text).toInstant());
+    } catch (DateTimeParseException _) {
+      throw JsonAnswer.refused(400, problem);
+    }
+  }
 
-    static Optional<Instant> time(String field, String text) {
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        String problem = field + ": expected a time such as 2027-03-22T09:00:00Z";
-        if (!Character.isDigit(text.charAt(0))) {
-            throw JsonAnswer.refused(400, problem);
-        }
-        try {
-            return Optional.of(OffsetDateTime.parse(text).toInstant());
-        } catch (DateTimeParseException _) {
-            throw JsonAnswer.refused(400, problem);
-        }
-    }
+  private Roster find(String name) {
+    return rosters
+        .get(name)
+        .filter(SchedulesResource::isVisible)
+        .orElseThrow(() ->
+            JsonAnswer.refused(404, "the schedule " + Quoting.quote(name) + " does not exist"));
+  }
 
-    private Roster find(String name) {
-        return rosters.get(name)
-                .filter(SchedulesResource::isVisible)
-                .orElseThrow(() ->
-                        JsonAnswer.refused(
-                                404, "the schedule " + Quoting.quote(name) + " does not exist"));
-    }
-
-    private static boolean isVisible(Roster roster) {
-        return roster.schedule().isVisibleTo(RequestScope.current());
-    }
+  private static boolean isVisible(Roster roster) {
+    return roster.schedule().isVisibleTo(RequestScope.current());
+  }
 }

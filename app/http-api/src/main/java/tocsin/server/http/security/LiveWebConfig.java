@@ -1,12 +1,18 @@
 package tocsin.server.http.security;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.config.web.ServerTls;
 import tocsin.config.web.WebConfig;
@@ -18,270 +24,251 @@ import tocsin.server.http.EndedSessions;
 import tocsin.server.http.RouteTokens;
 import tocsin.server.http.WebSecurity;
 
-import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
-
 /// The current web configuration. Each request and connection checks the files for changes, so
 /// users and certificates change without a restart.
 ///
 /// If a file becomes invalid, the previous configuration stays active. Upstream responds with 500
 /// instead, which would stop incoming alerts.
 public final class LiveWebConfig implements WebSecurity {
-    private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
+  private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
-    private final Path file;
-    private final Authenticator authenticator;
-    private final WebConfigMetrics metrics;
-    private final boolean http2;
-    private final AtomicReference<Snapshot> snapshot;
-    private final Optional<LiveTls> tls;
-    private final String externalUrl;
-    private final AtomicReference<String> fileError = new AtomicReference<>("");
-    private final AtomicReference<String> tlsError = new AtomicReference<>("");
+  private final Path file;
+  private final Authenticator authenticator;
+  private final WebConfigMetrics metrics;
+  private final boolean http2;
+  private final AtomicReference<Snapshot> snapshot;
+  private final Optional<LiveTls> tls;
+  private final String externalUrl;
+  private final AtomicReference<String> fileError = new AtomicReference<>("");
+  private final AtomicReference<String> tlsError = new AtomicReference<>("");
 
-    private volatile Consumer<String> scopeWatcher = _ -> {};
+  private volatile Consumer<String> scopeWatcher = _ -> {};
 
-    private volatile Optional<Startable> startable = Optional.empty();
+  private volatile Optional<Startable> startable = Optional.empty();
 
-    /// @param fileVersion that of the last attempt to read
-    /// @param content the file from which `config` was read
-    private record Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {}
+  /// @param fileVersion that of the last attempt to read
+  /// @param content the file from which `config` was read
+  private record Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {}
 
-    /// A file that a start has been found to accept.
-    private record Startable(FileSnapshot content, List<String> warnings) {}
+  /// A file that a start has been found to accept.
+  private record Startable(FileSnapshot content, List<String> warnings) {}
 
-    private LiveWebConfig(
-            Path file,
-            Snapshot read,
-            LoadedWebConfig first,
-            SecurityEnvironment environment,
-            PrometheusRegistry registry)
-            throws GeneralSecurityException {
-        this.file = file;
-        this.snapshot = new AtomicReference<>(read);
-        this.metrics = new WebConfigMetrics(registry);
-        this.tls =
-                first.tls().isPresent()
-                        ? Optional.of(new LiveTls(first.tls().get(), metrics))
-                        : Optional.empty();
-        this.externalUrl = environment.externalUrl().apply(tls.isPresent());
-        this.authenticator = new Authenticator(environment, externalUrl, metrics);
-        this.http2 = first.config().http2();
-        metrics.reloaded(true);
+  private LiveWebConfig(
+      Path file,
+      Snapshot read,
+      LoadedWebConfig first,
+      SecurityEnvironment environment,
+      PrometheusRegistry registry)
+      throws GeneralSecurityException {
+    this.file = file;
+    this.snapshot = new AtomicReference<>(read);
+    this.metrics = new WebConfigMetrics(registry);
+    this.tls =
+        first.tls().isPresent()
+            ? Optional.of(new LiveTls(first.tls().get(), metrics))
+            : Optional.empty();
+    this.externalUrl = environment.externalUrl().apply(tls.isPresent());
+    this.authenticator = new Authenticator(environment, externalUrl, metrics);
+    this.http2 = first.config().http2();
+    metrics.reloaded(true);
+  }
+
+  /// Loads the initial configuration.
+  ///
+  /// @throws IllegalArgumentException with one error on each line
+  public static LiveWebConfig open(
+      Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
+    // After a start from a copy, the first request tries the file and reports its errors.
+    String fileVersion = FileSnapshot.supplies(file) ? "" : FileVersion.of(file);
+    FileSnapshot content = FileSnapshot.currentOrEmpty();
+    LoadedWebConfig loaded = content.call(() -> LoadedWebConfig.load(file, LiveWebConfig::warn));
+    try {
+      return new LiveWebConfig(
+          file, new Snapshot(fileVersion, loaded.config(), content), loaded, environment, registry);
+    } catch (GeneralSecurityException e) {
+      throw new IllegalArgumentException(file + ": tls_server_config: " + e.getMessage(), e);
     }
+  }
 
-    /// Loads the initial configuration.
-    ///
-    /// @throws IllegalArgumentException with one error on each line
-    public static LiveWebConfig open(
-            Path file, SecurityEnvironment environment, PrometheusRegistry registry) {
-        // After a start from a copy, the first request tries the file and reports its errors.
-        String fileVersion = FileSnapshot.supplies(file) ? "" : FileVersion.of(file);
-        FileSnapshot content = FileSnapshot.currentOrEmpty();
-        LoadedWebConfig loaded =
-                content.call(() -> LoadedWebConfig.load(file, LiveWebConfig::warn));
-        try {
-            return new LiveWebConfig(
-                    file,
-                    new Snapshot(fileVersion, loaded.config(), content),
-                    loaded,
-                    environment,
-                    registry);
-        } catch (GeneralSecurityException e) {
-            throw new IllegalArgumentException(file + ": tls_server_config: " + e.getMessage(), e);
-        }
-    }
+  private static void warn(String warning) {
+    LOG.atWarn().addKeyValue("warning", warning).log("Web configuration warning");
+  }
 
-    private static void warn(String warning) {
-        LOG.atWarn().addKeyValue("warning", warning).log("Web configuration warning");
+  /// The latest valid configuration.
+  WebConfig config() {
+    Snapshot previous = snapshot.get();
+    String fileVersion = FileVersion.of(file);
+    if (fileVersion.equals(previous.fileVersion())) {
+      return previous.config();
     }
+    try {
+      var warnings = new ArrayList<String>();
+      var content = new FileSnapshot();
+      WebConfig config =
+          content.call(
+              () -> WebConfigFile.reload(file, inEffect(previous.config()), warnings::add));
+      if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config, content))) {
+        logReload(config);
+        warnings.forEach(LiveWebConfig::warn);
+        config.scopeLabel().ifPresent(scopeWatcher);
+      }
+      return config;
+    } catch (BadFileException e) {
+      snapshot.compareAndSet(
+          previous, new Snapshot(fileVersion, previous.config(), previous.content()));
+      reportError(fileError, String.valueOf(e.getMessage()));
+      return previous.config();
+    }
+  }
 
-    /// The latest valid configuration.
-    WebConfig config() {
-        Snapshot previous = snapshot.get();
-        String fileVersion = FileVersion.of(file);
-        if (fileVersion.equals(previous.fileVersion())) {
-            return previous.config();
-        }
-        try {
-            var warnings = new ArrayList<String>();
-            var content = new FileSnapshot();
-            WebConfig config =
-                    content.call(() ->
-                            WebConfigFile.reload(file, inEffect(previous.config()), warnings::add));
-            if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config, content))) {
-                logReload(config);
-                warnings.forEach(LiveWebConfig::warn);
-                config.scopeLabel().ifPresent(scopeWatcher);
-            }
-            return config;
-        } catch (BadFileException e) {
-            snapshot.compareAndSet(
-                    previous, new Snapshot(fileVersion, previous.config(), previous.content()));
-            reportError(fileError, String.valueOf(e.getMessage()));
-            return previous.config();
-        }
-    }
+  /// The running TLS settings differ from the file's if those are invalid or were removed.
+  private WebConfig inEffect(WebConfig config) {
+    return new WebConfig(
+        tls.map(live -> live.server().settings()),
+        config.http2(),
+        config.headers(),
+        config.users(),
+        config.roles(),
+        config.rateLimit(),
+        config.authentication(),
+        config.scopes());
+  }
 
-    /// The running TLS settings differ from the file's if those are invalid or were removed.
-    private WebConfig inEffect(WebConfig config) {
-        return new WebConfig(
-                tls.map(live -> live.server().settings()),
-                config.http2(),
-                config.headers(),
-                config.users(),
-                config.roles(),
-                config.rateLimit(),
-                config.authentication(),
-                config.scopes());
-    }
+  private void logReload(WebConfig now) {
+    clearError(fileError);
+    LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
+    needsRestart(now).ifPresent(LiveWebConfig::warn);
+  }
 
-    private void logReload(WebConfig now) {
-        clearError(fileError);
-        LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
-        needsRestart(now).ifPresent(LiveWebConfig::warn);
-    }
+  private Optional<String> needsRestart(WebConfig wanted) {
+    boolean differs =
+        tls.isPresent() != wanted.tls().isPresent() || (tls.isPresent() && http2 != wanted.http2());
+    return differs
+        ? Optional.of(file + ": turning TLS or HTTP/2 on or off requires a restart")
+        : Optional.empty();
+  }
 
-    private Optional<String> needsRestart(WebConfig wanted) {
-        boolean differs =
-                tls.isPresent() != wanted.tls().isPresent()
-                        || (tls.isPresent() && http2 != wanted.http2());
-        return differs
-                ? Optional.of(file + ": turning TLS or HTTP/2 on or off requires a restart")
-                : Optional.empty();
+  @Override
+  public Status status() {
+    WebConfig config = config();
+    var _ = tls.map(this::refreshed);
+    Optional<String> errors =
+        Optional.of(fileError.get())
+            .filter(text -> !text.isEmpty())
+            .or(() ->
+                Optional.of(tlsError.get())
+                    .filter(text -> !text.isEmpty())
+                    .map(text -> file + ": " + text));
+    try {
+      Startable valid = asAtStart(snapshot.get().content());
+      return new Status(
+          Optional.of(valid.content()),
+          errors,
+          Stream.concat(valid.warnings().stream(), needsRestart(config).stream()).toList());
+    } catch (IllegalArgumentException e) {
+      return new Status(
+          Optional.empty(), errors.or(() -> Optional.ofNullable(e.getMessage())), List.of());
     }
+  }
 
-    @Override
-    public Status status() {
-        WebConfig config = config();
-        var _ = tls.map(this::refreshed);
-        Optional<String> errors =
-                Optional.of(fileError.get())
-                        .filter(text -> !text.isEmpty())
-                        .or(() ->
-                                Optional.of(tlsError.get())
-                                        .filter(text -> !text.isEmpty())
-                                        .map(text -> file + ": " + text));
-        try {
-            Startable valid = asAtStart(snapshot.get().content());
-            return new Status(
-                    Optional.of(valid.content()),
-                    errors,
-                    Stream.concat(valid.warnings().stream(), needsRestart(config).stream())
-                            .toList());
-        } catch (IllegalArgumentException e) {
-            return new Status(
-                    Optional.empty(),
-                    errors.or(() -> Optional.ofNullable(e.getMessage())),
-                    List.of());
-        }
+  /// A reload does not open the secret files, so that one missing token does not keep another from
+  /// being revoked.
+  private Startable asAtStart(FileSnapshot content) {
+    if (startable.filter(known -> known.content().equals(content)).isEmpty()) {
+      var warnings = new ArrayList<String>();
+      var _ = content.call(() -> LoadedWebConfig.load(file, warnings::add));
+      // The Prometheus Operator gives every installation an empty file.
+      boolean isEmpty = content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
+      startable = Optional.of(new Startable(content, isEmpty ? List.of() : warnings));
     }
+    return startable.orElseThrow();
+  }
 
-    /// A reload does not open the secret files, so that one missing token does not keep another
-    /// from being revoked.
-    private Startable asAtStart(FileSnapshot content) {
-        if (startable.filter(known -> known.content().equals(content)).isEmpty()) {
-            var warnings = new ArrayList<String>();
-            var _ = content.call(() -> LoadedWebConfig.load(file, warnings::add));
-            // The Prometheus Operator gives every installation an empty file.
-            boolean isEmpty =
-                    content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
-            startable = Optional.of(new Startable(content, isEmpty ? List.of() : warnings));
-        }
-        return startable.orElseThrow();
+  private void reportError(AtomicReference<String> lastError, String problem) {
+    metrics.reloaded(false);
+    if (!lastError.getAndSet(problem).equals(problem)) {
+      LOG.atError()
+          .addKeyValue("file", file)
+          .addKeyValue("err", problem)
+          .log("Reloading the web configuration failed; the previous one stays active");
     }
+  }
 
-    private void reportError(AtomicReference<String> lastError, String problem) {
-        metrics.reloaded(false);
-        if (!lastError.getAndSet(problem).equals(problem)) {
-            LOG.atError()
-                    .addKeyValue("file", file)
-                    .addKeyValue("err", problem)
-                    .log("Reloading the web configuration failed; the previous one stays active");
-        }
-    }
+  private void clearError(AtomicReference<String> lastError) {
+    lastError.set("");
+    metrics.reloaded(fileError.get().isEmpty() && tlsError.get().isEmpty());
+  }
 
-    private void clearError(AtomicReference<String> lastError) {
-        lastError.set("");
-        metrics.reloaded(fileError.get().isEmpty() && tlsError.get().isEmpty());
+  private LiveTls refreshed(LiveTls live) {
+    try {
+      live.refresh(config().tls().orElse(live.server().settings()));
+      if (!tlsError.get().isEmpty()) {
+        clearError(tlsError);
+      }
+    } catch (GeneralSecurityException e) {
+      reportError(tlsError, "tls_server_config: " + e.getMessage());
     }
+    return live;
+  }
 
-    private LiveTls refreshed(LiveTls live) {
-        try {
-            live.refresh(config().tls().orElse(live.server().settings()));
-            if (!tlsError.get().isEmpty()) {
-                clearError(tlsError);
-            }
-        } catch (GeneralSecurityException e) {
-            reportError(tlsError, "tls_server_config: " + e.getMessage());
-        }
-        return live;
-    }
+  private ServerTls forNewConnection(LiveTls live) {
+    live.forgetFailure();
+    return refreshed(live).server();
+  }
 
-    private ServerTls forNewConnection(LiveTls live) {
-        live.forgetFailure();
-        return refreshed(live).server();
-    }
+  @Override
+  public Optional<SslContextFactory.Server> tls() {
+    return tls.map(live -> new LiveSslContextFactory(() -> forNewConnection(live)));
+  }
 
-    @Override
-    public Optional<SslContextFactory.Server> tls() {
-        return tls.map(live -> new LiveSslContextFactory(() -> forNewConnection(live)));
-    }
+  @Override
+  public String externalUrl() {
+    return externalUrl;
+  }
 
-    @Override
-    public String externalUrl() {
-        return externalUrl;
-    }
+  @Override
+  public boolean requiresAuthentication() {
+    return config().requiresAuthentication();
+  }
 
-    @Override
-    public boolean requiresAuthentication() {
-        return config().requiresAuthentication();
-    }
+  @Override
+  public boolean restrictsAccess() {
+    return inEffect(config()).restrictsAccess();
+  }
 
-    @Override
-    public boolean restrictsAccess() {
-        return inEffect(config()).restrictsAccess();
-    }
+  @Override
+  public void use(EndedSessions sessions) {
+    authenticator.use(sessions);
+  }
 
-    @Override
-    public void use(EndedSessions sessions) {
-        authenticator.use(sessions);
-    }
+  @Override
+  public void admit(RouteTokens tokens) {
+    authenticator.admit(tokens);
+  }
 
-    @Override
-    public void admit(RouteTokens tokens) {
-        authenticator.admit(tokens);
-    }
+  @Override
+  public void watchScopes(Consumer<String> watcher) {
+    scopeWatcher = watcher;
+    config().scopeLabel().ifPresent(watcher);
+  }
 
-    @Override
-    public void watchScopes(Consumer<String> watcher) {
-        scopeWatcher = watcher;
-        config().scopeLabel().ifPresent(watcher);
-    }
+  @Override
+  public void countForbidden() {
+    metrics.rejected("forbidden");
+  }
 
-    @Override
-    public void countForbidden() {
-        metrics.rejected("forbidden");
-    }
+  @Override
+  public boolean http2() {
+    return http2;
+  }
 
-    @Override
-    public boolean http2() {
-        return http2;
-    }
-
-    @Override
-    public Handler guard(Handler inner) {
-        return new Guard(
-                authenticator.refusingWrongTokens(inner),
-                this::config,
-                request -> tls.isEmpty() || refreshed(tls.get()).accepts(request),
-                authenticator,
-                metrics);
-    }
+  @Override
+  public Handler guard(Handler inner) {
+    return new Guard(
+        authenticator.refusingWrongTokens(inner),
+        this::config,
+        request -> tls.isEmpty() || refreshed(tls.get()).accepts(request),
+        authenticator,
+        metrics);
+  }
 }

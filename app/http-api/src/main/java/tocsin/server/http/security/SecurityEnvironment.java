@@ -1,9 +1,8 @@
 package tocsin.server.http.security;
 
-import tocsin.http.Network;
-
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import tocsin.http.Network;
 
 /// What authentication needs from the rest of the server.
 ///
@@ -13,7 +12,7 @@ import java.util.random.RandomGenerator;
 /// @param network for requests to the OpenID Connect provider, and for the time
 /// @param random must be cryptographically secure
 public record SecurityEnvironment(
-        String prefix,
-        Function<Boolean, String> externalUrl,
-        Network network,
-        RandomGenerator random) {}
+    String prefix,
+    Function<Boolean, String> externalUrl,
+    Network network,
+    RandomGenerator random) {}

@@ -1,54 +1,53 @@
 package tocsin.server.api.tocsin;
 
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.server.api.alertmanager.FakeAlerting;
 
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-
 /// Acknowledgements that are kept as given, for tests of API and pages.
 public final class FakeAckService implements AckService {
-    private final FakeAlerting alerting;
-    private final Map<Fingerprint, Acknowledged> known = new LinkedHashMap<>();
+  private final FakeAlerting alerting;
+  private final Map<Fingerprint, Acknowledged> known = new LinkedHashMap<>();
 
-    /// Acknowledgements of these alerts.
-    public FakeAckService(FakeAlerting alerting) {
-        this.alerting = alerting;
-    }
+  /// Acknowledgements of these alerts.
+  public FakeAckService(FakeAlerting alerting) {
+    this.alerting = alerting;
+  }
 
-    @Override
-    public List<Acknowledged> acknowledged() {
-        return List.copyOf(known.values());
-    }
+  @Override
+  public List<Acknowledged> acknowledged() {
+    return List.copyOf(known.values());
+  }
 
-    @Override
-    public Optional<Alert> firing(Fingerprint id) {
-        return alerting.alerts.stream().filter(each -> each.fingerprint().equals(id)).findFirst();
-    }
+  @Override
+  public Optional<Alert> firing(Fingerprint id) {
+    return alerting.alerts.stream().filter(each -> each.fingerprint().equals(id)).findFirst();
+  }
 
-    @Override
-    public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) {
-        firing(id).ifPresent(found -> known.put(id, new Acknowledged(found, ack(found, word))));
-        return Optional.ofNullable(known.get(id));
-    }
+  @Override
+  public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) {
+    firing(id).ifPresent(found -> known.put(id, new Acknowledged(found, ack(found, word))));
+    return Optional.ofNullable(known.get(id));
+  }
 
-    private static Acknowledgement ack(Alert alert, Word word) {
-        return new Acknowledgement(
-                alert.startsAt(),
-                0,
-                word.by(),
-                word.comment(),
-                FakeAlerting.NOW,
-                FakeAlerting.NOW.plus(word.length()),
-                false);
-    }
+  private static Acknowledgement ack(Alert alert, Word word) {
+    return new Acknowledgement(
+        alert.startsAt(),
+        0,
+        word.by(),
+        word.comment(),
+        FakeAlerting.NOW,
+        FakeAlerting.NOW.plus(word.length()),
+        false);
+  }
 
-    @Override
-    public boolean unacknowledge(Fingerprint alert, String by) {
-        return known.remove(alert) != null;
-    }
+  @Override
+  public boolean unacknowledge(Fingerprint alert, String by) {
+    return known.remove(alert) != null;
+  }
 }

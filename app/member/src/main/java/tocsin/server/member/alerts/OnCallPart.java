@@ -1,5 +1,9 @@
 package tocsin.server.member.alerts;
 
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.BuiltInAlerts;
 import tocsin.oncall.Calendars;
@@ -13,88 +17,69 @@ import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.Work;
 
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.stream.Stream;
-
 /// Runs heartbeats, calendars and the notices of schedules on the pipeline's loop. They are not
 /// part of the pipeline, because a replay finds their alerts in the history.
 public record OnCallPart(
-        EventLoop loop, Heartbeats heartbeats, Calendars calendars, ScheduleNotices schedules) {
-    public static OnCallPart open(
-            PipelinePart pipeline,
-            MeshPart mesh,
-            String externalUrl,
-            OnCallConfig config,
-            Environment environment) {
-        EventLoop loop = pipeline.loop();
-        Executor fetchers = environment.executor("calendar", Work.CONFIGURATION);
-        OnCallPart part =
-                loop.ask(
-                                () -> {
-                                    BuiltInAlerts notices =
-                                            pipeline.onCallHost().notices(externalUrl);
-                                    Rosters rosters = pipeline.onCallHost().rosters();
-                                    var metrics =
-                                            new OnCallMetrics(
-                                                    environment.registry(),
-                                                    rosters,
-                                                    environment.clock());
-                                    var heartbeats =
-                                            new Heartbeats(
-                                                    mesh.replication(),
-                                                    loop,
-                                                    pipeline.modes(),
-                                                    notices,
-                                                    metrics);
-                                    pipeline.pipeline().onArrival(heartbeats::arrived);
-                                    var calendars =
-                                            new Calendars(
-                                                    mesh.replication(),
-                                                    loop,
-                                                    pipeline.modes(),
-                                                    rosters,
-                                                    environment.outputs().calendars(),
-                                                    fetchers,
-                                                    metrics);
-                                    return new OnCallPart(
-                                            loop,
-                                            heartbeats,
-                                            calendars,
-                                            new ScheduleNotices(
-                                                    mesh.replication(),
-                                                    loop,
-                                                    rosters,
-                                                    calendars::problems,
-                                                    notices));
-                                })
-                        .join();
-        part.use(config);
-        return part;
-    }
+    EventLoop loop, Heartbeats heartbeats, Calendars calendars, ScheduleNotices schedules) {
+  public static OnCallPart open(
+      PipelinePart pipeline,
+      MeshPart mesh,
+      String externalUrl,
+      OnCallConfig config,
+      Environment environment) {
+    EventLoop loop = pipeline.loop();
+    Executor fetchers = environment.executor("calendar", Work.CONFIGURATION);
+    OnCallPart part =
+        loop.ask(
+                () -> {
+                  BuiltInAlerts notices = pipeline.onCallHost().notices(externalUrl);
+                  Rosters rosters = pipeline.onCallHost().rosters();
+                  var metrics =
+                      new OnCallMetrics(environment.registry(), rosters, environment.clock());
+                  var heartbeats =
+                      new Heartbeats(mesh.replication(), loop, pipeline.modes(), notices, metrics);
+                  pipeline.pipeline().onArrival(heartbeats::arrived);
+                  var calendars =
+                      new Calendars(
+                          mesh.replication(),
+                          loop,
+                          pipeline.modes(),
+                          rosters,
+                          environment.outputs().calendars(),
+                          fetchers,
+                          metrics);
+                  return new OnCallPart(
+                      loop,
+                      heartbeats,
+                      calendars,
+                      new ScheduleNotices(
+                          mesh.replication(), loop, rosters, calendars::problems, notices));
+                })
+            .join();
+    part.use(config);
+    return part;
+  }
 
-    public void start() {
-        loop.executeUnbounded(heartbeats::start);
-        loop.executeUnbounded(calendars::start);
-        loop.executeUnbounded(schedules::start);
-    }
+  public void start() {
+    loop.executeUnbounded(heartbeats::start);
+    loop.executeUnbounded(calendars::start);
+    loop.executeUnbounded(schedules::start);
+  }
 
-    /// Call it on the loop.
-    public List<Problem> problems() {
-        return Stream.concat(heartbeats.problems().stream(), schedules.problems().stream())
-                .toList();
-    }
+  /// Call it on the loop.
+  public List<Problem> problems() {
+    return Stream.concat(heartbeats.problems().stream(), schedules.problems().stream()).toList();
+  }
 
-    /// Call it after the pipeline has got the same configuration.
-    public void use(OnCallConfig config) {
-        CompletableFuture.runAsync(
-                        () -> {
-                            heartbeats.use(config.heartbeats());
-                            calendars.use(config.schedules());
-                            schedules.reloaded();
-                        },
-                        loop)
-                .join();
-    }
+  /// Call it after the pipeline has got the same configuration.
+  public void use(OnCallConfig config) {
+    CompletableFuture.runAsync(
+            () -> {
+              heartbeats.use(config.heartbeats());
+              calendars.use(config.schedules());
+              schedules.reloaded();
+            },
+            loop)
+        .join();
+  }
 }

@@ -1,8 +1,15 @@
 package tocsin.server.member.alerts;
 
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.history.History;
@@ -30,215 +37,190 @@ import tocsin.server.migration.AlertmanagerImport;
 import tocsin.server.shadow.MemberModes;
 import tocsin.server.shadow.ShadowMode;
 
-import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-
 /// The alert pipeline on its loop.
 public final class PipelinePart {
-    private static final Logger LOG = LoggerFactory.getLogger(PipelinePart.class);
+  private static final Logger LOG = LoggerFactory.getLogger(PipelinePart.class);
 
-    private static final Duration DRAIN_TIMEOUT = ClusterTiming.DEFAULT.drainTimeout();
+  private static final Duration DRAIN_TIMEOUT = ClusterTiming.DEFAULT.drainTimeout();
 
-    private static final int LOOP_LIMIT = 100_000;
-    private static final Duration SILENCE_RECORDING_INTERVAL = Duration.ofDays(1);
+  private static final int LOOP_LIMIT = 100_000;
+  private static final Duration SILENCE_RECORDING_INTERVAL = Duration.ofDays(1);
 
-    private final Outputs outputs;
-    private final Duration startDelay;
-    private final History history;
-    private final RejectionRecorder rejectedAlerts;
-    private final EventLoop loop;
-    private final AlertPipeline pipeline;
-    private final OnCallHost onCallHost;
-    private final Replies replies;
-    private final MigrationPart migration;
-    private volatile AlertmanagerFile.Read config;
+  private final Outputs outputs;
+  private final Duration startDelay;
+  private final History history;
+  private final RejectionRecorder rejectedAlerts;
+  private final EventLoop loop;
+  private final AlertPipeline pipeline;
+  private final OnCallHost onCallHost;
+  private final Replies replies;
+  private final MigrationPart migration;
+  private volatile AlertmanagerFile.Read config;
 
-    private PipelinePart(
-            MemberSettings settings,
-            AlertmanagerFile.Read config,
-            MeshPart mesh,
-            Environment environment)
-            throws StartException {
-        this.config = config;
-        outputs = environment.outputs();
-        startDelay = settings.pipeline().startDelay();
-        Optional<AlertmanagerImport> files = MigrationPart.prepare(settings);
-        history = environment.openHistory();
-        rejectedAlerts =
-                new RejectionRecorder(
-                        history::add, environment.clock()::instant, Labels.ALERT_NAME);
-        Executor senders = environment.executor("send", Work.NOTIFICATIONS);
-        loop = environment.loop("pipeline", LOOP_LIMIT);
-        outputs.traceAs(mesh.self(), mesh.channel(MeshPart.TRACE_CONTEXT, Lane.HISTORY));
-        PipelineConfig first = outputs.notifiers(config);
-        MemberModes modes = mesh.modes(loop);
-        var dependencies =
-                new AlertPipeline.Dependencies(
-                        loop,
-                        senders,
-                        mesh.replication(),
-                        modes,
-                        outputs.observing(history),
-                        () -> environment.newId().toString(),
-                        environment.random());
-        pipeline =
-                loop.ask(() ->
-                                new AlertPipeline(
-                                        dependencies,
-                                        settings.pipeline(),
-                                        first,
-                                        environment.registry()))
-                        .join();
-        onCallHost = pipeline.onCallHost();
-        replies = pipeline.replies();
-        loop.executeUnbounded(
-                () -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
-        environment.opened("notifications", () -> leave(mesh, environment));
-        outputs.attach(loop, pipeline);
-        migration =
-                new MigrationPart(
-                        settings,
-                        files,
-                        loop,
-                        pipeline,
-                        onCallHost::reach,
-                        mesh,
-                        modes,
-                        environment);
+  private PipelinePart(
+      MemberSettings settings, AlertmanagerFile.Read config, MeshPart mesh, Environment environment)
+      throws StartException {
+    this.config = config;
+    outputs = environment.outputs();
+    startDelay = settings.pipeline().startDelay();
+    Optional<AlertmanagerImport> files = MigrationPart.prepare(settings);
+    history = environment.openHistory();
+    rejectedAlerts =
+        new RejectionRecorder(history::add, environment.clock()::instant, Labels.ALERT_NAME);
+    Executor senders = environment.executor("send", Work.NOTIFICATIONS);
+    loop = environment.loop("pipeline", LOOP_LIMIT);
+    outputs.traceAs(mesh.self(), mesh.channel(MeshPart.TRACE_CONTEXT, Lane.HISTORY));
+    PipelineConfig first = outputs.notifiers(config);
+    MemberModes modes = mesh.modes(loop);
+    var dependencies =
+        new AlertPipeline.Dependencies(
+            loop,
+            senders,
+            mesh.replication(),
+            modes,
+            outputs.observing(history),
+            () -> environment.newId().toString(),
+            environment.random());
+    pipeline =
+        loop.ask(() ->
+                new AlertPipeline(dependencies, settings.pipeline(), first, environment.registry()))
+            .join();
+    onCallHost = pipeline.onCallHost();
+    replies = pipeline.replies();
+    loop.executeUnbounded(
+        () -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
+    environment.opened("notifications", () -> leave(mesh, environment));
+    outputs.attach(loop, pipeline);
+    migration =
+        new MigrationPart(
+            settings, files, loop, pipeline, onCallHost::reach, mesh, modes, environment);
+  }
+
+  /// Recovers the pipeline's state. It sends nothing until it is started.
+  public static PipelinePart open(
+      MemberSettings settings, Configuration first, MeshPart mesh, Environment environment)
+      throws StartException {
+    var part = new PipelinePart(settings, first.routing(), mesh, environment);
+    part.loop.executeUnbounded(part::recordSilences);
+    if (mesh.replication().restoredFrom().isPresent()) {
+      // Until then, a restart must keep the backup's expired alerts, so that they are
+      // resolved.
+      Executor files = environment.executor("restore-marker", Work.IO);
+      part.loop.after(
+          new LogSchema().longestAbsence(),
+          () -> files.execute(() -> endRestore(settings.directory())));
     }
-
-    /// Recovers the pipeline's state. It sends nothing until it is started.
-    public static PipelinePart open(
-            MemberSettings settings, Configuration first, MeshPart mesh, Environment environment)
-            throws StartException {
-        var part = new PipelinePart(settings, first.routing(), mesh, environment);
-        part.loop.executeUnbounded(part::recordSilences);
-        if (mesh.replication().restoredFrom().isPresent()) {
-            // Until then, a restart must keep the backup's expired alerts, so that they are
-            // resolved.
-            Executor files = environment.executor("restore-marker", Work.IO);
-            part.loop.after(
-                    new LogSchema().longestAbsence(),
-                    () -> files.execute(() -> endRestore(settings.directory())));
-        }
-        if (part.shadow().isPresent()
-                || !first.onCall().equals(OnCallConfig.NONE)
-                || first.settings().problems().lastResort().isPresent()) {
-            part.use(first);
-        }
-        return part;
+    if (part.shadow().isPresent()
+        || !first.onCall().equals(OnCallConfig.NONE)
+        || first.settings().problems().lastResort().isPresent()) {
+      part.use(first);
     }
+    return part;
+  }
 
-    private static void endRestore(Path directory) {
-        try {
-            RestoreMarker.remove(directory);
-        } catch (IOException e) {
-            LOG.atWarn().addKeyValue("err", e).log("Removing the marker of a restore failed");
-        }
+  private static void endRestore(Path directory) {
+    try {
+      RestoreMarker.remove(directory);
+    } catch (IOException e) {
+      LOG.atWarn().addKeyValue("err", e).log("Removing the marker of a restore failed");
     }
+  }
 
-    /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
-    private void leave(MeshPart mesh, Environment environment) throws InterruptedException {
-        var left = new CompletableFuture<Void>();
-        loop.executeUnbounded(() -> {
-            var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
-        });
-        if (environment.await(left, DRAIN_TIMEOUT)) {
-            mesh.awaitHeard(loop);
-        } else {
-            LOG.atWarn()
-                    .addKeyValue("waited", DRAIN_TIMEOUT)
-                    .log("Shutting down with a notification in flight; it may be sent again");
-        }
+  /// Waits for sends in flight to be recorded and replicated, so that peers do not repeat them.
+  private void leave(MeshPart mesh, Environment environment) throws InterruptedException {
+    var left = new CompletableFuture<Void>();
+    loop.executeUnbounded(() -> {
+      var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
+    });
+    if (environment.await(left, DRAIN_TIMEOUT)) {
+      mesh.awaitHeard(loop);
+    } else {
+      LOG.atWarn()
+          .addKeyValue("waited", DRAIN_TIMEOUT)
+          .log("Shutting down with a notification in flight; it may be sent again");
     }
+  }
 
-    private void recordSilences() {
-        pipeline.recordSilences();
-        loop.after(SILENCE_RECORDING_INTERVAL, this::recordSilences);
-    }
+  private void recordSilences() {
+    pipeline.recordSilences();
+    loop.after(SILENCE_RECORDING_INTERVAL, this::recordSilences);
+  }
 
-    /// Begins to notify, after the start delay.
-    public void start() {
-        migration.importFiles();
-        loop.after(startDelay, pipeline::open);
-    }
+  /// Begins to notify, after the start delay.
+  public void start() {
+    migration.importFiles();
+    loop.after(startDelay, pipeline::open);
+  }
 
-    /// Replaces the configuration.
-    public void use(Configuration next) {
-        AlertmanagerFile.Read read = next.routing();
-        PipelineConfig observed = outputs.notifiers(read);
-        PipelineConfig effective =
-                shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
-        loop.ask(
-                        () -> {
-                            onCallHost.use(next.onCall());
-                            onCallHost.use(next.settings().problems());
-                            pipeline.use(effective);
-                            return read;
-                        })
-                .join();
-        config = read;
-    }
+  /// Replaces the configuration.
+  public void use(Configuration next) {
+    AlertmanagerFile.Read read = next.routing();
+    PipelineConfig observed = outputs.notifiers(read);
+    PipelineConfig effective = shadow().map(mode -> mode.withoutSending(observed)).orElse(observed);
+    loop.ask(
+            () -> {
+              onCallHost.use(next.onCall());
+              onCallHost.use(next.settings().problems());
+              pipeline.use(effective);
+              return read;
+            })
+        .join();
+    config = read;
+  }
 
-    /// The current configuration.
-    public AlertmanagerFile.Read config() {
-        return config;
-    }
+  /// The current configuration.
+  public AlertmanagerFile.Read config() {
+    return config;
+  }
 
-    /// The pipeline's schedules, steps and notices.
-    public OnCallHost onCallHost() {
-        return onCallHost;
-    }
+  /// The pipeline's schedules, steps and notices.
+  public OnCallHost onCallHost() {
+    return onCallHost;
+  }
 
-    /// Takes replies to calls and messages, on the loop.
-    public Replies replies() {
-        return replies;
-    }
+  /// Takes replies to calls and messages, on the loop.
+  public Replies replies() {
+    return replies;
+  }
 
-    /// Whom the receivers reach.
-    public ReceiverGraph reach() {
-        return onCallHost().reach();
-    }
+  /// Whom the receivers reach.
+  public ReceiverGraph reach() {
+    return onCallHost().reach();
+  }
 
-    /// The pipeline's loop.
-    public EventLoop loop() {
-        return loop;
-    }
+  /// The pipeline's loop.
+  public EventLoop loop() {
+    return loop;
+  }
 
-    /// The pipeline, to be used on its loop only.
-    public AlertPipeline pipeline() {
-        return pipeline;
-    }
+  /// The pipeline, to be used on its loop only.
+  public AlertPipeline pipeline() {
+    return pipeline;
+  }
 
-    public History history() {
-        return history;
-    }
+  public History history() {
+    return history;
+  }
 
-    /// Records alerts that did not reach the pipeline.
-    public RejectionRecorder rejectedAlerts() {
-        return rejectedAlerts;
-    }
+  /// Records alerts that did not reach the pipeline.
+  public RejectionRecorder rejectedAlerts() {
+    return rejectedAlerts;
+  }
 
-    public Optional<ShadowMode> shadow() {
-        return migration.shadow();
-    }
+  public Optional<ShadowMode> shadow() {
+    return migration.shadow();
+  }
 
-    public MemberModes modes() {
-        return migration.modes();
-    }
+  public MemberModes modes() {
+    return migration.modes();
+  }
 
-    /// What each team uses of its limits.
-    public Map<Limit, Map<String, Long>> usageByTeam() throws InterruptedException {
-        try {
-            return loop.ask(pipeline::usageByTeam).get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("reading the usage of teams failed", e);
-        }
+  /// What each team uses of its limits.
+  public Map<Limit, Map<String, Long>> usageByTeam() throws InterruptedException {
+    try {
+      return loop.ask(pipeline::usageByTeam).get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("reading the usage of teams failed", e);
     }
+  }
 }

@@ -1,8 +1,17 @@
 package tocsin.server.member.cluster;
 
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntPredicate;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
@@ -28,353 +37,334 @@ import tocsin.server.shadow.MemberModes;
 import tocsin.storage.otlp.OtlpReceiver;
 import tocsin.storage.replication.SampleReplication;
 
-import java.time.Duration;
-import java.util.Collections;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.IntPredicate;
-import java.util.function.IntSupplier;
-
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
-    private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
-    private static final String SCOPES = "scopes";
-    private static final String TENANT_GROUPS = "tenant-groups";
-    private static final String GROUP_KEYS = "paused-and-source-tenants";
-    private static final String LABEL_VARIABLES = "label-variables";
+  private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
+  private static final String SCOPES = "scopes";
+  private static final String TENANT_GROUPS = "tenant-groups";
+  private static final String GROUP_KEYS = "paused-and-source-tenants";
+  private static final String LABEL_VARIABLES = "label-variables";
 
-    /// The capability of members that report how their files differ from what they run.
-    public static final String FILE_DIFFERENCES = "file-differences";
+  /// The capability of members that report how their files differ from what they run.
+  public static final String FILE_DIFFERENCES = "file-differences";
 
-    /// The capability of members that compare their faults with a peer's.
-    public static final String FAULT_REPORTS = "fault-reports";
+  /// The capability of members that compare their faults with a peer's.
+  public static final String FAULT_REPORTS = "fault-reports";
 
-    /// The capability of members that take the trace context of alerts while their tracing is on.
-    public static final String TRACE_CONTEXT = "trace-context";
+  /// The capability of members that take the trace context of alerts while their tracing is on.
+  public static final String TRACE_CONTEXT = "trace-context";
 
-    /// The capability of members that need no settings for a source's replica and external labels.
-    /// That changes series and alerts, so it takes effect when all members have it.
-    public static final String SOURCE_DEFAULTS = "source-defaults";
+  /// The capability of members that need no settings for a source's replica and external labels.
+  /// That changes series and alerts, so it takes effect when all members have it.
+  public static final String SOURCE_DEFAULTS = "source-defaults";
 
-    private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
-    private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
+  private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+  private static final Duration HEARD_WITHIN = ClusterTiming.DEFAULT.ackTimeout().multipliedBy(2);
 
-    /// In a large cluster, a member compares its maps with only a few peers at first.
-    private static final int ENOUGH_PEERS = 3;
+  /// In a large cluster, a member compares its maps with only a few peers at first.
+  private static final int ENOUGH_PEERS = 3;
 
-    private final MemberSettings settings;
-    private final Environment environment;
-    private final Connection connection;
-    private final Links links;
-    private final MissingPeers missing;
-    private final MapLogs logs;
-    private final Mesh mesh;
-    private final ClockProblems clocks;
-    private final PeersLacking withoutTenantGroups;
-    private final PeersLacking withoutSourceDefaults;
-    private volatile boolean settled;
-    private volatile Duration waitedForPeers = Duration.ZERO;
+  private final MemberSettings settings;
+  private final Environment environment;
+  private final Connection connection;
+  private final Links links;
+  private final MissingPeers missing;
+  private final MapLogs logs;
+  private final Mesh mesh;
+  private final ClockProblems clocks;
+  private final PeersLacking withoutTenantGroups;
+  private final PeersLacking withoutSourceDefaults;
+  private volatile boolean settled;
+  private volatile Duration waitedForPeers = Duration.ZERO;
 
-    private MeshPart(
-            MemberSettings settings, Environment environment, MapLogs logs, Connection connection) {
-        this.settings = settings;
-        this.environment = environment;
-        this.logs = logs;
-        this.connection = connection;
-        links = connection.links();
-        missing = new MissingPeers(links);
-        mesh =
-                environment.opened(
-                        "mesh",
-                        new Mesh(
-                                links,
-                                logs,
-                                MeshTiming.defaults(),
-                                environment.registry(),
-                                environment.clock()));
-        clocks = new ClockProblems(environment.clock());
-        mesh.whenInformed(clocks::logChanges);
-        withoutTenantGroups = lacking(TENANT_GROUPS);
-        withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
-        settled = !expectsPeers();
+  private MeshPart(
+      MemberSettings settings, Environment environment, MapLogs logs, Connection connection) {
+    this.settings = settings;
+    this.environment = environment;
+    this.logs = logs;
+    this.connection = connection;
+    links = connection.links();
+    missing = new MissingPeers(links);
+    mesh =
+        environment.opened(
+            "mesh",
+            new Mesh(
+                links, logs, MeshTiming.defaults(), environment.registry(), environment.clock()));
+    clocks = new ClockProblems(environment.clock());
+    mesh.whenInformed(clocks::logChanges);
+    withoutTenantGroups = lacking(TENANT_GROUPS);
+    withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
+    settled = !expectsPeers();
+  }
+
+  private PeersLacking lacking(String capability) {
+    return new PeersLacking(peer -> links.supports(peer, capability), connection::isConnected);
+  }
+
+  /// Joins the cluster, unless clustering is off.
+  public static MeshPart open(MemberSettings settings, Environment environment)
+      throws StartException, InterruptedException {
+    MapLogs logs = environment.openLogs();
+    return new MeshPart(settings, environment, logs, environment.join(capabilities(settings)));
+  }
+
+  private static Set<String> capabilities(MemberSettings settings) {
+    var capabilities =
+        new HashSet<String>(
+            Set.of(
+                Mesh.CONFLICT_REPLIES,
+                Mesh.REPAIR_ROUNDS,
+                HistoryReplication.CAPABILITY,
+                SOURCE_DEFAULTS,
+                FILE_DIFFERENCES,
+                FAULT_REPORTS,
+                TRACE_CONTEXT,
+                SCOPES,
+                GROUP_KEYS,
+                LABEL_VARIABLES));
+    if (!settings.shadowMode()) {
+      capabilities.add(Alertmanagers.RELAY_CAPABILITY);
     }
-
-    private PeersLacking lacking(String capability) {
-        return new PeersLacking(peer -> links.supports(peer, capability), connection::isConnected);
+    if (settings.hasTenants()) {
+      capabilities.add(TENANT_GROUPS);
     }
-
-    /// Joins the cluster, unless clustering is off.
-    public static MeshPart open(MemberSettings settings, Environment environment)
-            throws StartException, InterruptedException {
-        MapLogs logs = environment.openLogs();
-        return new MeshPart(settings, environment, logs, environment.join(capabilities(settings)));
+    capabilities.addAll(MemberModes.capabilities(settings.shadowMode()));
+    if (settings.ingestion().replication().isPresent()) {
+      capabilities.add(SampleReplication.CAPABILITY);
     }
-
-    private static Set<String> capabilities(MemberSettings settings) {
-        var capabilities =
-                new HashSet<String>(
-                        Set.of(
-                                Mesh.CONFLICT_REPLIES,
-                                Mesh.REPAIR_ROUNDS,
-                                HistoryReplication.CAPABILITY,
-                                SOURCE_DEFAULTS,
-                                FILE_DIFFERENCES,
-                                FAULT_REPORTS,
-                                TRACE_CONTEXT,
-                                SCOPES,
-                                GROUP_KEYS,
-                                LABEL_VARIABLES));
-        if (!settings.shadowMode()) {
-            capabilities.add(Alertmanagers.RELAY_CAPABILITY);
-        }
-        if (settings.hasTenants()) {
-            capabilities.add(TENANT_GROUPS);
-        }
-        capabilities.addAll(MemberModes.capabilities(settings.shadowMode()));
-        if (settings.ingestion().replication().isPresent()) {
-            capabilities.add(SampleReplication.CAPABILITY);
-        }
-        if (settings.ingestion().sharesDeltas()) {
-            capabilities.add(OtlpReceiver.DELTA_CAPABILITY);
-        }
-        return capabilities;
+    if (settings.ingestion().sharesDeltas()) {
+      capabilities.add(OtlpReceiver.DELTA_CAPABILITY);
     }
+    return capabilities;
+  }
 
-    /// Blocks until a condition on the number of configured peers holds, or for as long as missing
-    /// peers are awaited. [#awaitSettled] counts that time too.
-    public void awaitPeers(IntPredicate met) throws InterruptedException {
-        long started = environment.monotonicNanos();
-        while (expectsPeers()
-                && !met.test(links.named())
-                && waitedForPeers.compareTo(MISSING_AFTER) < 0) {
-            environment.sleep(POLL_INTERVAL);
-            waitedForPeers = Duration.ofNanos(environment.monotonicNanos() - started);
-        }
+  /// Blocks until a condition on the number of configured peers holds, or for as long as missing
+  /// peers are awaited. [#awaitSettled] counts that time too.
+  public void awaitPeers(IntPredicate met) throws InterruptedException {
+    long started = environment.monotonicNanos();
+    while (expectsPeers()
+        && !met.test(links.named())
+        && waitedForPeers.compareTo(MISSING_AFTER) < 0) {
+      environment.sleep(POLL_INTERVAL);
+      waitedForPeers = Duration.ofNanos(environment.monotonicNanos() - started);
     }
+  }
 
-    private boolean expectsPeers() {
-        return address().isPresent() && !settings.cluster().peers().isEmpty();
-    }
+  private boolean expectsPeers() {
+    return address().isPresent() && !settings.cluster().peers().isEmpty();
+  }
 
-    /// The last step of a member's wait for its peers.
-    @FunctionalInterface
-    public interface Preparation {
-        /// Blocks until the member may evaluate and notify.
-        ///
-        /// @param limit what is left of the settle timeout
-        void run(Duration limit) throws InterruptedException;
-    }
+  /// The last step of a member's wait for its peers.
+  @FunctionalInterface
+  public interface Preparation {
+    /// Blocks until the member may evaluate and notify.
+    ///
+    /// @param limit what is left of the settle timeout
+    void run(Duration limit) throws InterruptedException;
+  }
 
-    /// Blocks until this member is in sync and has waited for its configured peers, or until the
-    /// settle timeout.
-    public void awaitSettled(Preparation preparation) throws InterruptedException {
-        Duration timeout = settings.cluster().settleTimeout();
-        long started = environment.monotonicNanos() - waitedForPeers.toNanos();
-        if (expectsPeers()) {
-            awaitState(started, timeout);
-        }
-        preparation.run(timeout.minusNanos(environment.monotonicNanos() - started));
-        settled = true;
-        warnOfMissingPeers();
+  /// Blocks until this member is in sync and has waited for its configured peers, or until the
+  /// settle timeout.
+  public void awaitSettled(Preparation preparation) throws InterruptedException {
+    Duration timeout = settings.cluster().settleTimeout();
+    long started = environment.monotonicNanos() - waitedForPeers.toNanos();
+    if (expectsPeers()) {
+      awaitState(started, timeout);
     }
+    preparation.run(timeout.minusNanos(environment.monotonicNanos() - started));
+    settled = true;
+    warnOfMissingPeers();
+  }
 
-    /// Peers count as missing only after this member has had the CPU time to look for them.
-    private void awaitState(long started, Duration timeout) throws InterruptedException {
-        Duration late = Duration.ZERO;
-        while (true) {
-            long now = environment.monotonicNanos();
-            var settling = new Settling(missingAfter(timeout).plus(late), timeout);
-            if (isOver(settling, Duration.ofNanos(now - started))) {
-                return;
-            }
-            environment.sleep(POLL_INTERVAL);
-            late = late.plusNanos(environment.monotonicNanos() - now).minus(POLL_INTERVAL);
-        }
+  /// Peers count as missing only after this member has had the CPU time to look for them.
+  private void awaitState(long started, Duration timeout) throws InterruptedException {
+    Duration late = Duration.ZERO;
+    while (true) {
+      long now = environment.monotonicNanos();
+      var settling = new Settling(missingAfter(timeout).plus(late), timeout);
+      if (isOver(settling, Duration.ofNanos(now - started))) {
+        return;
+      }
+      environment.sleep(POLL_INTERVAL);
+      late = late.plusNanos(environment.monotonicNanos() - now).minus(POLL_INTERVAL);
     }
+  }
 
-    /// A peer that has accepted a connection is running, however slowly. Without its state, a
-    /// member with an empty disk would notify every firing alert, even a silenced one.
-    private Duration missingAfter(Duration settleTimeout) {
-        if (!links.peers().isEmpty() || !links.isConnecting()) {
-            return MISSING_AFTER;
-        }
-        return isFirstStart() ? settleTimeout : ClusterTiming.DEFAULT.silenceTimeout();
+  /// A peer that has accepted a connection is running, however slowly. Without its state, a member
+  /// with an empty disk would notify every firing alert, even a silenced one.
+  private Duration missingAfter(Duration settleTimeout) {
+    if (!links.peers().isEmpty() || !links.isConnecting()) {
+      return MISSING_AFTER;
     }
+    return isFirstStart() ? settleTimeout : ClusterTiming.DEFAULT.silenceTimeout();
+  }
 
-    private boolean isOver(Settling settling, Duration passed) {
-        int live = links.peers().size();
-        boolean inSync = live > 0 && mesh.isInSync() && hasStoredConfiguration();
-        return settling.isOver(passed, links.named(), live, inSync);
-    }
+  private boolean isOver(Settling settling, Duration passed) {
+    int live = links.peers().size();
+    boolean inSync = live > 0 && mesh.isInSync() && hasStoredConfiguration();
+    return settling.isOver(passed, links.named(), live, inSync);
+  }
 
-    /// Members that never meet each send every notification.
-    private void warnOfMissingPeers() {
-        int met = links.peers().size();
-        if (met < links.named()) {
-            LOG.atWarn()
-                    .addKeyValue("named", links.named())
-                    .addKeyValue("met", met)
-                    .addKeyValue("peers", settings.cluster().peers())
-                    .log(
-                            "Some peers in --cluster.peer did not respond; connecting will be"
-                                    + " retried");
-        }
+  /// Members that never meet each send every notification.
+  private void warnOfMissingPeers() {
+    int met = links.peers().size();
+    if (met < links.named()) {
+      LOG.atWarn()
+          .addKeyValue("named", links.named())
+          .addKeyValue("met", met)
+          .addKeyValue("peers", settings.cluster().peers())
+          .log("Some peers in --cluster.peer did not respond; connecting will be" + " retried");
     }
+  }
 
-    /// Whether the peers' stored rules and routes have arrived. Without them, this member would
-    /// misroute alerts. The mesh does not wait for that map.
-    private boolean hasStoredConfiguration() {
-        List<MeshView.Peer> peers =
-                mesh.view().maps().stream()
-                        .filter(map -> map.name().equals(HistorySchema.NAME))
-                        .flatMap(map -> map.peers().stream())
-                        .filter(peer -> links.supports(peer.name(), SCOPES))
-                        .toList();
-        return peers.stream().filter(MeshView.Peer::inSync).count()
-                >= Math.min(peers.size(), ENOUGH_PEERS);
-    }
+  /// Whether the peers' stored rules and routes have arrived. Without them, this member would
+  /// misroute alerts. The mesh does not wait for that map.
+  private boolean hasStoredConfiguration() {
+    List<MeshView.Peer> peers =
+        mesh.view().maps().stream()
+            .filter(map -> map.name().equals(HistorySchema.NAME))
+            .flatMap(map -> map.peers().stream())
+            .filter(peer -> links.supports(peer.name(), SCOPES))
+            .toList();
+    return peers.stream().filter(MeshView.Peer::inSync).count()
+        >= Math.min(peers.size(), ENOUGH_PEERS);
+  }
 
-    /// Whether this member has stopped waiting for the state of its peers. A member without
-    /// configured peers never waits, so it has settled before its first request arrives.
-    public boolean isSettled() {
-        return settled;
-    }
+  /// Whether this member has stopped waiting for the state of its peers. A member without
+  /// configured peers never waits, so it has settled before its first request arrives.
+  public boolean isSettled() {
+    return settled;
+  }
 
-    /// This member's name, even if clustering is off.
-    public String self() {
-        return links.self();
-    }
+  /// This member's name, even if clustering is off.
+  public String self() {
+    return links.self();
+  }
 
-    /// Adds a listener for changes of the live peers. It must not block.
-    public void watchPeers(Runnable listener) {
-        links.watch(listener);
-    }
+  /// Adds a listener for changes of the live peers. It must not block.
+  public void watchPeers(Runnable listener) {
+    links.watch(listener);
+  }
 
-    /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
-    public Optional<PeerChannel> channel(String capability, Lane lane) {
-        return connection.channel(capability, lane);
-    }
+  /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
+  public Optional<PeerChannel> channel(String capability, Lane lane) {
+    return connection.channel(capability, lane);
+  }
 
-    /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
-    public boolean peersHaveSourceDefaults() {
-        return withoutSourceDefaults.among(peerNames()).isEmpty();
-    }
+  /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
+  public boolean peersHaveSourceDefaults() {
+    return withoutSourceDefaults.among(peerNames()).isEmpty();
+  }
 
-    /// Whether as many peers are live as `--cluster.peer` names.
-    public boolean hasMetConfiguredPeers() {
-        return links.peers().size() >= links.named();
-    }
+  /// Whether as many peers are live as `--cluster.peer` names.
+  public boolean hasMetConfiguredPeers() {
+    return links.peers().size() >= links.named();
+  }
 
-    /// Whether every live peer gives tenants their own groups.
-    public boolean peersFormTenantGroups() {
-        return withoutTenantGroups.among(peerNames()).isEmpty();
-    }
+  /// Whether every live peer gives tenants their own groups.
+  public boolean peersFormTenantGroups() {
+    return withoutTenantGroups.among(peerNames()).isEmpty();
+  }
 
-    private List<String> peerNames() {
-        return links.peers().stream().map(Links.Peer::name).toList();
-    }
+  private List<String> peerNames() {
+    return links.peers().stream().map(Links.Peer::name).toList();
+  }
 
-    /// The maps that members share.
-    public Mesh replication() {
-        return mesh;
-    }
+  /// The maps that members share.
+  public Mesh replication() {
+    return mesh;
+  }
 
-    /// Waits a limited time until all live peers have the writes of a loop's maps. A slow cluster
-    /// gets longer, or it would repeat the last notifications of a member that stops.
-    public void awaitHeard(EventLoop loop) throws InterruptedException {
-        long started = environment.monotonicNanos();
-        ClusterView view = cluster(loop);
-        Duration roundTrip =
-                CompletableFuture.supplyAsync(() -> view.longestLag().plus(view.backlog()), loop)
-                        .join();
-        Duration limit =
-                Collections.min(
-                        List.of(
-                                HEARD_WITHIN.plus(roundTrip.multipliedBy(2)),
-                                ClusterTiming.DEFAULT.drainTimeout()));
-        while (environment.monotonicNanos() - started < limit.toNanos()
-                && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
-            environment.sleep(POLL_INTERVAL);
-        }
+  /// Waits a limited time until all live peers have the writes of a loop's maps. A slow cluster
+  /// gets longer, or it would repeat the last notifications of a member that stops.
+  public void awaitHeard(EventLoop loop) throws InterruptedException {
+    long started = environment.monotonicNanos();
+    ClusterView view = cluster(loop);
+    Duration roundTrip =
+        CompletableFuture.supplyAsync(() -> view.longestLag().plus(view.backlog()), loop).join();
+    Duration limit =
+        Collections.min(
+            List.of(
+                HEARD_WITHIN.plus(roundTrip.multipliedBy(2)),
+                ClusterTiming.DEFAULT.drainTimeout()));
+    while (environment.monotonicNanos() - started < limit.toNanos()
+        && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
+      environment.sleep(POLL_INTERVAL);
     }
+  }
 
-    /// The live members, for use on `loop`.
-    public ClusterView cluster(EventLoop loop) {
-        return new MeshClusterView(links, mesh, loop);
-    }
+  /// The live members, for use on `loop`.
+  public ClusterView cluster(EventLoop loop) {
+    return new MeshClusterView(links, mesh, loop);
+  }
 
-    /// A sentence for each live member whose clock is wrong.
-    public List<String> clockProblems() {
-        return clocks.current();
-    }
+  /// A sentence for each live member whose clock is wrong.
+  public List<String> clockProblems() {
+    return clocks.current();
+  }
 
-    /// Whether no process has run on this member's data before.
-    public boolean isFirstStart() {
-        return logs.lastAlive() == 0;
-    }
+  /// Whether no process has run on this member's data before.
+  public boolean isFirstStart() {
+    return logs.lastAlive() == 0;
+  }
 
-    /// The error that keeps the maps from being written, if any.
-    public Optional<String> diskError() {
-        return logs.error();
-    }
+  /// The error that keeps the maps from being written, if any.
+  public Optional<String> diskError() {
+    return logs.error();
+  }
 
-    /// Whether some of the stored state was unreadable at the start.
-    public boolean hasLostRecords() {
-        return logs.hasLostRecords();
-    }
+  /// Whether some of the stored state was unreadable at the start.
+  public boolean hasLostRecords() {
+    return logs.hasLostRecords();
+  }
 
-    /// The state of members and maps.
-    public MeshView inDetail() {
-        return mesh.view();
-    }
+  /// The state of members and maps.
+  public MeshView inDetail() {
+    return mesh.view();
+  }
 
-    /// The peers that run, but cannot be reached.
-    public Reachability reachability() {
-        return missing.reachability();
-    }
+  /// The peers that run, but cannot be reached.
+  public Reachability reachability() {
+    return missing.reachability();
+  }
 
-    /// The peers with which this member exchanges no state, also if others keep them live.
-    public int unreachablePeers() {
-        return missing.unreachable();
-    }
+  /// The peers with which this member exchanges no state, also if others keep them live.
+  public int unreachablePeers() {
+    return missing.unreachable();
+  }
 
-    /// The members that should be live, and are not.
-    public List<Links.Absent> absentPeers() {
-        return links.absent();
-    }
+  /// The members that should be live, and are not.
+  public List<Links.Absent> absentPeers() {
+    return links.absent();
+  }
 
-    /// The advertised `host:port`; empty if clustering is off.
-    public Optional<String> address() {
-        return connection.address();
-    }
+  /// The advertised `host:port`; empty if clustering is off.
+  public Optional<String> address() {
+    return connection.address();
+  }
 
-    /// The live members other than this one.
-    public List<Links.Peer> peers() {
-        return links.peers();
-    }
+  /// The live members other than this one.
+  public List<Links.Peer> peers() {
+    return links.peers();
+  }
 
-    /// The log records of all maps, by name.
-    public Map<String, Iterable<byte[]>> snapshot() {
-        return mesh.snapshot();
-    }
+  /// The log records of all maps, by name.
+  public Map<String, Iterable<byte[]>> snapshot() {
+    return mesh.snapshot();
+  }
 
-    /// The members that notify or are in shadow mode, for use on `loop`.
-    public MemberModes modes(EventLoop loop) {
-        IntSupplier unreachable = missing::absent;
-        if (address().isPresent() && settings.cluster().peers().isEmpty()) {
-            var known =
-                    new KnownPeers(
-                            settings.directory(), environment.executor("known-peers", Work.IO));
-            Runnable observe = () -> known.observe(links.peers().size());
-            links.watch(observe);
-            observe.run();
-            unreachable = () -> Math.max(missing.absent(), known.most() - links.peers().size());
-        }
-        return new MemberModes(cluster(loop), links::supports, unreachable, settings.shadowMode());
+  /// The members that notify or are in shadow mode, for use on `loop`.
+  public MemberModes modes(EventLoop loop) {
+    IntSupplier unreachable = missing::absent;
+    if (address().isPresent() && settings.cluster().peers().isEmpty()) {
+      var known =
+          new KnownPeers(settings.directory(), environment.executor("known-peers", Work.IO));
+      Runnable observe = () -> known.observe(links.peers().size());
+      links.watch(observe);
+      observe.run();
+      unreachable = () -> Math.max(missing.absent(), known.most() - links.peers().size());
     }
+    return new MemberModes(cluster(loop), links::supports, unreachable, settings.shadowMode());
+  }
 }

@@ -1,14 +1,13 @@
 package tocsin.server.member.environment;
 
-import tocsin.mesh.LogStores;
-
 import java.util.Optional;
+import tocsin.mesh.LogStores;
 
 /// The logs of a member's replicated maps.
 public interface MapLogs extends LogStores {
-    /// The error that keeps a log from being written, if any. Thread-safe.
-    Optional<String> error();
+  /// The error that keeps a log from being written, if any. Thread-safe.
+  Optional<String> error();
 
-    /// Whether stored records were unreadable at the start. Thread-safe.
-    boolean hasLostRecords();
+  /// Whether stored records were unreadable at the start. Thread-safe.
+  boolean hasLostRecords();
 }

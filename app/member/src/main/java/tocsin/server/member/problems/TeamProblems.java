@@ -1,5 +1,10 @@
 package tocsin.server.member.problems;
 
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.problem.Detector;
@@ -11,58 +16,50 @@ import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamQuotas;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
-
 /// Finds the teams whose configuration is rejected, or that have reached a limit.
 record TeamProblems(TeamConfigs teams, TeamQuotas quotas) implements Detector {
-    /// Names the team, whatever the label of teams is.
-    static final String SCOPE = "scope";
+  /// Names the team, whatever the label of teams is.
+  static final String SCOPE = "scope";
 
-    static final String LIMIT = "limit";
+  static final String LIMIT = "limit";
 
-    @Override
-    public List<Problem> find(Instant now) {
-        var found = new ArrayList<Problem>();
-        teams.inForce().rejections().stream()
-                .collect(Collectors.groupingBy(Rejection::owner))
-                .forEach((owner, rejections) -> found.add(rejected(owner, rejections)));
-        String label = quotas.label();
-        for (TeamQuotas.Key key : quotas.recentlyReached()) {
-            long maximum = quotas.limitsOf(key.team()).of(key.limit());
-            if (!label.isEmpty() && maximum > 0) {
-                found.add(limitReached(label, key.team(), key.limit(), maximum));
-            }
-        }
-        return found;
+  @Override
+  public List<Problem> find(Instant now) {
+    var found = new ArrayList<Problem>();
+    teams.inForce().rejections().stream()
+        .collect(Collectors.groupingBy(Rejection::owner))
+        .forEach((owner, rejections) -> found.add(rejected(owner, rejections)));
+    String label = quotas.label();
+    for (TeamQuotas.Key key : quotas.recentlyReached()) {
+      long maximum = quotas.limitsOf(key.team()).of(key.limit());
+      if (!label.isEmpty() && maximum > 0) {
+        found.add(limitReached(label, key.team(), key.limit(), maximum));
+      }
     }
+    return found;
+  }
 
-    private static Problem rejected(Optional<Scope> owner, List<Rejection> rejections) {
-        return new Problem(
-                        ProblemKind.TEAM_CONFIG_REJECTED,
-                        owner.map(team -> Labels.of(SCOPE, team.values().getFirst()))
-                                .orElse(Labels.EMPTY),
-                        State.FIRING,
-                        "A rejected team configuration is not in force: "
-                                + Problem.names(rejections.stream().map(Rejection::id)),
-                        "The Teams page has the errors.")
-                .ownedBy(owner);
-    }
+  private static Problem rejected(Optional<Scope> owner, List<Rejection> rejections) {
+    return new Problem(
+            ProblemKind.TEAM_CONFIG_REJECTED,
+            owner.map(team -> Labels.of(SCOPE, team.values().getFirst())).orElse(Labels.EMPTY),
+            State.FIRING,
+            "A rejected team configuration is not in force: "
+                + Problem.names(rejections.stream().map(Rejection::id)),
+            "The Teams page has the errors.")
+        .ownedBy(owner);
+  }
 
-    /// The other limits delay something, or refuse it to a person who sees the error.
-    private Problem limitReached(String label, String team, Limit limit, long maximum) {
-        boolean losesPages = limit == Limit.ALERTS || limit == Limit.SERIES;
-        var problem =
-                new Problem(
-                        ProblemKind.TEAM_LIMIT_REACHED,
-                        Labels.of(SCOPE, team, LIMIT, limit.key()).with(label, team),
-                        losesPages ? State.FIRING : State.QUIET,
-                        "The " + limit.exceeded(team, maximum),
-                        "The Teams page shows its usage. Find the cause, or raise the limit and"
-                                + " reload.");
-        return limit == Limit.ALERTS ? problem.losing(quotas.recentlyLost(team)) : problem;
-    }
+  /// The other limits delay something, or refuse it to a person who sees the error.
+  private Problem limitReached(String label, String team, Limit limit, long maximum) {
+    boolean losesPages = limit == Limit.ALERTS || limit == Limit.SERIES;
+    var problem =
+        new Problem(
+            ProblemKind.TEAM_LIMIT_REACHED,
+            Labels.of(SCOPE, team, LIMIT, limit.key()).with(label, team),
+            losesPages ? State.FIRING : State.QUIET,
+            "The " + limit.exceeded(team, maximum),
+            "The Teams page shows its usage. Find the cause, or raise the limit and" + " reload.");
+    return limit == Limit.ALERTS ? problem.losing(quotas.recentlyLost(team)) : problem;
+  }
 }

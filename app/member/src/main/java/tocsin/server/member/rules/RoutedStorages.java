@@ -1,8 +1,17 @@
 package tocsin.server.member.rules;
 
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import tocsin.config.rules.RuleTemplates;
 import tocsin.config.rules.TemplateQueries;
 import tocsin.config.settings.CatchUpWait;
@@ -24,216 +33,205 @@ import tocsin.server.explain.LateArrivals;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.member.samples.StorePart;
 
-import java.time.Duration;
-import java.time.InstantSource;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-
 /// The storages by name, and which rule group uses which.
 public final class RoutedStorages {
-    private static final Logger LOG = LoggerFactory.getLogger(RoutedStorages.class);
-    private static final Set<String> ALERT_SERIES = Set.of("ALERTS", "ALERTS_FOR_STATE");
+  private static final Logger LOG = LoggerFactory.getLogger(RoutedStorages.class);
+  private static final Set<String> ALERT_SERIES = Set.of("ALERTS", "ALERTS_FOR_STATE");
 
-    private final Supplier<Settings> own;
-    private final String externalUrl;
-    private final Served embedded;
-    private final LateArrivals late;
-    private final ConstantLabelFinder constants;
-    private volatile Routes routes;
-    private volatile Duration catchUpWait = CatchUpWait.DEFAULT;
-    private volatile Map<String, Map<String, List<String>>> recorded = Map.of();
+  private final Supplier<Settings> own;
+  private final String externalUrl;
+  private final Served embedded;
+  private final LateArrivals late;
+  private final ConstantLabelFinder constants;
+  private volatile Routes routes;
+  private volatile Duration catchUpWait = CatchUpWait.DEFAULT;
+  private volatile Map<String, Map<String, List<String>>> recorded = Map.of();
 
-    private record Routes(Storages storages, Map<String, Served> byName) {
-        Served named(String name) {
-            return Optional.ofNullable(byName.get(name))
-                    .orElseThrow(() -> new IllegalStateException("no storage " + name));
-        }
+  private record Routes(Storages storages, Map<String, Served> byName) {
+    Served named(String name) {
+      return Optional.ofNullable(byName.get(name))
+          .orElseThrow(() -> new IllegalStateException("no storage " + name));
     }
+  }
 
-    /// A storage's query, write and template interfaces for rules.
-    public record Served(Expressions expressions, SampleSink samples, TemplateExpander templates) {}
+  /// A storage's query, write and template interfaces for rules.
+  public record Served(Expressions expressions, SampleSink samples, TemplateExpander templates) {}
 
-    /// Starts with the embedded store alone.
-    ///
-    /// @param own the current `tocsin.yml`
-    /// @param ignoresConstantLabels whether all members do, so that their results are the same
-    public RoutedStorages(
-            StorePart store,
-            QueryPart queries,
-            Supplier<Settings> own,
-            String externalUrl,
-            BooleanSupplier ignoresConstantLabels,
-            InstantSource clock) {
-        this.own = own;
-        this.late = new LateArrivals(clock);
-        this.externalUrl = externalUrl;
-        var samples = new AttributedSeries(new WithoutOwnSeries(store.store()), store.sources());
-        constants =
-                new ConstantLabelFinder(
-                        samples,
-                        () ->
-                                new ConstantLabelFinder.Settings(
-                                        ignoresConstantLabels.getAsBoolean(),
-                                        own.get().externalLabels(),
-                                        recordedOn(Storages.LOCAL)));
-        Engine engine = queries.forRules(samples).ignoring(constants);
-        embedded =
-                new Served(
-                        new EmbeddedStoreExpressions(
-                                engine,
-                                () ->
-                                        own.get()
-                                                .evaluation()
-                                                .operation()
-                                                .lateDataTolerance()
-                                                .orElse(engine.lookback())),
-                        store.own(),
-                        templatesOver(TemplateQueries.of(engine)));
-        routes = new Routes(Storages.NONE, Map.of(Storages.LOCAL, embedded));
+  /// Starts with the embedded store alone.
+  ///
+  /// @param own the current `tocsin.yml`
+  /// @param ignoresConstantLabels whether all members do, so that their results are the same
+  public RoutedStorages(
+      StorePart store,
+      QueryPart queries,
+      Supplier<Settings> own,
+      String externalUrl,
+      BooleanSupplier ignoresConstantLabels,
+      InstantSource clock) {
+    this.own = own;
+    this.late = new LateArrivals(clock);
+    this.externalUrl = externalUrl;
+    var samples = new AttributedSeries(new WithoutOwnSeries(store.store()), store.sources());
+    constants =
+        new ConstantLabelFinder(
+            samples,
+            () ->
+                new ConstantLabelFinder.Settings(
+                    ignoresConstantLabels.getAsBoolean(),
+                    own.get().externalLabels(),
+                    recordedOn(Storages.LOCAL)));
+    Engine engine = queries.forRules(samples).ignoring(constants);
+    embedded =
+        new Served(
+            new EmbeddedStoreExpressions(
+                engine,
+                () ->
+                    own.get()
+                        .evaluation()
+                        .operation()
+                        .lateDataTolerance()
+                        .orElse(engine.lookback())),
+            store.own(),
+            templatesOver(TemplateQueries.of(engine)));
+    routes = new Routes(Storages.NONE, Map.of(Storages.LOCAL, embedded));
+  }
+
+  /// The templates of rules whose function `query` reads from here.
+  public TemplateExpander templatesOver(TemplateQueries queries) {
+    return new RuleTemplates(queries, externalUrl, () -> own.get().externalLabels());
+  }
+
+  /// Replaces the storages. Groups whose `Served` instance changed switch to it at the next rule
+  /// update.
+  ///
+  /// @param external an entry for every storage but the embedded store
+  public void use(Storages storages, Map<String, Served> external) {
+    var byName = new TreeMap<>(external);
+    byName.put(Storages.LOCAL, embedded);
+    routes = new Routes(storages, byName);
+  }
+
+  void catchUpWait(Duration wait) {
+    catchUpWait = wait;
+  }
+
+  /// Records which metrics the rules of each storage write.
+  public void rulesLoaded(List<RuleGroupSpec> groups) {
+    Storages storages = routes.storages();
+    recorded =
+        groups.stream()
+            .collect(
+                Collectors.groupingBy(
+                    storages::of,
+                    Collectors.collectingAndThen(Collectors.toList(), RecordedMetrics::of)));
+    storages.all().forEach(this::warnIfResultsAreInvisible);
+  }
+
+  private void warnIfResultsAreInvisible(Storages.Storage storage) {
+    if (storage.source() instanceof Storages.Source.Query
+        && storage.write().isEmpty()
+        && !ALERT_SERIES.containsAll(recordedNames(storage.name()))) {
+      LOG.atWarn()
+          .addKeyValue("storage", storage.name())
+          .log(
+              "Rules on this query storage cannot read the series that they record;"
+                  + " add a write section to send them there");
     }
+  }
 
-    /// The templates of rules whose function `query` reads from here.
-    public TemplateExpander templatesOver(TemplateQueries queries) {
-        return new RuleTemplates(queries, externalUrl, () -> own.get().externalLabels());
-    }
+  /// The metric names that the rules of a storage write.
+  public Set<String> recordedNames(String storage) {
+    return recordedOn(storage).keySet();
+  }
 
-    /// Replaces the storages. Groups whose `Served` instance changed switch to it at the next rule
-    /// update.
-    ///
-    /// @param external an entry for every storage but the embedded store
-    public void use(Storages storages, Map<String, Served> external) {
-        var byName = new TreeMap<>(external);
-        byName.put(Storages.LOCAL, embedded);
-        routes = new Routes(storages, byName);
-    }
+  private Map<String, List<String>> recordedOn(String storage) {
+    return recorded.getOrDefault(storage, Map.of());
+  }
 
-    void catchUpWait(Duration wait) {
-        catchUpWait = wait;
-    }
+  /// Finds the labels that the rules on the embedded store ignore.
+  public ConstantLabelFinder constantLabels() {
+    return constants;
+  }
 
-    /// Records which metrics the rules of each storage write.
-    public void rulesLoaded(List<RuleGroupSpec> groups) {
-        Storages storages = routes.storages();
-        recorded =
-                groups.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        storages::of,
-                                        Collectors.collectingAndThen(
-                                                Collectors.toList(), RecordedMetrics::of)));
-        storages.all().forEach(this::warnIfResultsAreInvisible);
-    }
+  boolean hasExternal() {
+    return routes.byName().size() > 1;
+  }
 
-    private void warnIfResultsAreInvisible(Storages.Storage storage) {
-        if (storage.source() instanceof Storages.Source.Query
-                && storage.write().isEmpty()
-                && !ALERT_SERIES.containsAll(recordedNames(storage.name()))) {
-            LOG.atWarn()
-                    .addKeyValue("storage", storage.name())
-                    .log(
-                            "Rules on this query storage cannot read the series that they record;"
-                                    + " add a write section to send them there");
-        }
-    }
+  /// The name of a group's storage.
+  public String nameOf(RuleGroupSpec group) {
+    return routes.storages().of(group);
+  }
 
-    /// The metric names that the rules of a storage write.
-    public Set<String> recordedNames(String storage) {
-        return recordedOn(storage).keySet();
-    }
+  private Served serving(RuleGroupSpec group) {
+    Routes now = routes;
+    return now.named(now.storages().of(group));
+  }
 
-    private Map<String, List<String>> recordedOn(String storage) {
-        return recorded.getOrDefault(storage, Map.of());
-    }
+  private Served common() {
+    Routes now = routes;
+    return now.named(now.storages().rules());
+  }
 
-    /// Finds the labels that the rules on the embedded store ignore.
-    public ConstantLabelFinder constantLabels() {
-        return constants;
-    }
+  /// The series whose samples reached the rules late.
+  public LateArrivals lateArrivals() {
+    return late;
+  }
 
-    boolean hasExternal() {
-        return routes.byName().size() > 1;
-    }
+  /// Each group's expressions.
+  public Expressions expressions() {
+    return new Expressions() {
+      @Override
+      public Expression compile(String text) {
+        return common().expressions().compile(text);
+      }
 
-    /// The name of a group's storage.
-    public String nameOf(RuleGroupSpec group) {
-        return routes.storages().of(group);
-    }
+      @Override
+      public Duration catchUpWait() {
+        return catchUpWait;
+      }
 
-    private Served serving(RuleGroupSpec group) {
-        Routes now = routes;
-        return now.named(now.storages().of(group));
-    }
+      @Override
+      public void watch(ArrivalListener listener) {
+        routes
+            .byName()
+            .values()
+            .forEach(served -> served.expressions().watch(late.before(listener)));
+      }
 
-    private Served common() {
-        Routes now = routes;
-        return now.named(now.storages().rules());
-    }
+      @Override
+      public Expressions expressionsOf(RuleGroupSpec group) {
+        return serving(group).expressions().expressionsOf(group);
+      }
+    };
+  }
 
-    /// The series whose samples reached the rules late.
-    public LateArrivals lateArrivals() {
-        return late;
-    }
+  /// Where each group's results go.
+  public SampleSink samples() {
+    return new SampleSink() {
+      @Override
+      public List<Refused> append(List<Sample> samples) {
+        return common().samples().append(samples);
+      }
 
-    /// Each group's expressions.
-    public Expressions expressions() {
-        return new Expressions() {
-            @Override
-            public Expression compile(String text) {
-                return common().expressions().compile(text);
-            }
+      @Override
+      public SampleSink sinkOf(RuleGroupSpec group) {
+        return serving(group).samples().sinkOf(group);
+      }
+    };
+  }
 
-            @Override
-            public Duration catchUpWait() {
-                return catchUpWait;
-            }
+  /// Each group's templates.
+  public TemplateExpander templates() {
+    return new TemplateExpander() {
+      @Override
+      public String expand(String text, Data data) {
+        return common().templates().expand(text, data);
+      }
 
-            @Override
-            public void watch(ArrivalListener listener) {
-                routes.byName()
-                        .values()
-                        .forEach(served -> served.expressions().watch(late.before(listener)));
-            }
-
-            @Override
-            public Expressions expressionsOf(RuleGroupSpec group) {
-                return serving(group).expressions().expressionsOf(group);
-            }
-        };
-    }
-
-    /// Where each group's results go.
-    public SampleSink samples() {
-        return new SampleSink() {
-            @Override
-            public List<Refused> append(List<Sample> samples) {
-                return common().samples().append(samples);
-            }
-
-            @Override
-            public SampleSink sinkOf(RuleGroupSpec group) {
-                return serving(group).samples().sinkOf(group);
-            }
-        };
-    }
-
-    /// Each group's templates.
-    public TemplateExpander templates() {
-        return new TemplateExpander() {
-            @Override
-            public String expand(String text, Data data) {
-                return common().templates().expand(text, data);
-            }
-
-            @Override
-            public TemplateExpander templatesOf(RuleGroupSpec group) {
-                return serving(group).templates().templatesOf(group);
-            }
-        };
-    }
+      @Override
+      public TemplateExpander templatesOf(RuleGroupSpec group) {
+        return serving(group).templates().templatesOf(group);
+      }
+    };
+  }
 }

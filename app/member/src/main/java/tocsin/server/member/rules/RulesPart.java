@@ -1,8 +1,14 @@
 package tocsin.server.member.rules;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-
 import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
@@ -26,190 +32,178 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.Work;
 
-import java.time.Duration;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.function.Predicate;
-
 /// Wires the rule manager and its event loop.
 public final class RulesPart {
 
-    private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
-    private static final int LOOP_LIMIT = 100_000;
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
+  private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
+  private static final int LOOP_LIMIT = 100_000;
+  private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
-    private final RuleManager rules;
-    private final RoutedStorages storages;
-    private final String externalUrl;
-    private final IngestionDelays delays = new IngestionDelays();
+  private final RuleManager rules;
+  private final RoutedStorages storages;
+  private final String externalUrl;
+  private final IngestionDelays delays = new IngestionDelays();
 
-    private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
-        this.storages = storages;
-        this.rules = rules;
-        this.externalUrl = externalUrl;
-        rules.awaitIngestion(delays::of);
+  private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
+    this.storages = storages;
+    this.rules = rules;
+    this.externalUrl = externalUrl;
+    rules.awaitIngestion(delays::of);
+  }
+
+  /// The components that rules use.
+  public record Joined(
+      RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
+
+  /// Opens the manager without rules; [#use] starts them.
+  public static RulesPart open(
+      Joined with, Settings own, String externalUrl, Environment environment) {
+    Executor io = environment.executor("rule", Work.EVALUATIONS);
+    EventLoop loop = environment.loop("rules", LOOP_LIMIT);
+    ClusterView cluster = with.mesh().cluster(loop);
+    RuleManager rules =
+        RuleManager.open(
+                new RuleDependencies(
+                    loop,
+                    io,
+                    with.mesh().replication(),
+                    with.storages().expressions(),
+                    with.storages().samples(),
+                    with.alerts(),
+                    with.storages().templates(),
+                    new ByRank(cluster),
+                    new RuleMetrics(environment.registry())),
+                settings(own, externalUrl),
+                with.coverage(),
+                environment.memory())
+            .join();
+    environment.opened("rules", () -> drain(rules, environment));
+    return new RulesPart(rules, with.storages(), externalUrl);
+  }
+
+  private static void drain(RuleManager rules, Environment environment)
+      throws InterruptedException, ExecutionException {
+    CompletableFuture<?> drained = rules.drain();
+    if (environment.await(drained, DRAIN_TIMEOUT)) {
+      drained.get();
+    } else {
+      LOG.atWarn()
+          .addKeyValue("timeout", DRAIN_TIMEOUT)
+          .log("Rule evaluations are still running at shutdown");
+    }
+  }
+
+  /// The global rule settings from `tocsin.yml`.
+  public static RuleSettings settings(Settings own, String externalUrl) {
+    Settings.Evaluation evaluation = own.evaluation();
+    return new RuleSettings(
+        evaluation.interval(),
+        evaluation.queryOffset(),
+        evaluation.resendDelay(),
+        externalUrl,
+        own.externalLabels(),
+        evaluation.operation());
+  }
+
+  /// Ranks members by rendezvous hash.
+  private record ByRank(ClusterView cluster) implements GroupOwnership {
+    @Override
+    public String self() {
+      return cluster.self();
     }
 
-    /// The components that rules use.
-    public record Joined(
-            RoutedStorages storages, MeshPart mesh, AlertSink alerts, SampleCoverage coverage) {}
-
-    /// Opens the manager without rules; [#use] starts them.
-    public static RulesPart open(
-            Joined with, Settings own, String externalUrl, Environment environment) {
-        Executor io = environment.executor("rule", Work.EVALUATIONS);
-        EventLoop loop = environment.loop("rules", LOOP_LIMIT);
-        ClusterView cluster = with.mesh().cluster(loop);
-        RuleManager rules =
-                RuleManager.open(
-                                new RuleDependencies(
-                                        loop,
-                                        io,
-                                        with.mesh().replication(),
-                                        with.storages().expressions(),
-                                        with.storages().samples(),
-                                        with.alerts(),
-                                        with.storages().templates(),
-                                        new ByRank(cluster),
-                                        new RuleMetrics(environment.registry())),
-                                settings(own, externalUrl),
-                                with.coverage(),
-                                environment.memory())
-                        .join();
-        environment.opened("rules", () -> drain(rules, environment));
-        return new RulesPart(rules, with.storages(), externalUrl);
+    @Override
+    public List<String> order(String group) {
+      return RendezvousHash.order(cluster.live(), cluster.self(), group);
     }
 
-    private static void drain(RuleManager rules, Environment environment)
-            throws InterruptedException, ExecutionException {
-        CompletableFuture<?> drained = rules.drain();
-        if (environment.await(drained, DRAIN_TIMEOUT)) {
-            drained.get();
-        } else {
-            LOG.atWarn()
-                    .addKeyValue("timeout", DRAIN_TIMEOUT)
-                    .log("Rule evaluations are still running at shutdown");
-        }
+    @Override
+    public boolean isInformed() {
+      return cluster.isInformed();
     }
 
-    /// The global rule settings from `tocsin.yml`.
-    public static RuleSettings settings(Settings own, String externalUrl) {
-        Settings.Evaluation evaluation = own.evaluation();
-        return new RuleSettings(
-                evaluation.interval(),
-                evaluation.queryOffset(),
-                evaluation.resendDelay(),
-                externalUrl,
-                own.externalLabels(),
-                evaluation.operation());
+    @Override
+    public boolean isFit() {
+      return cluster.isFit();
     }
 
-    /// Ranks members by rendezvous hash.
-    private record ByRank(ClusterView cluster) implements GroupOwnership {
-        @Override
-        public String self() {
-            return cluster.self();
-        }
-
-        @Override
-        public List<String> order(String group) {
-            return RendezvousHash.order(cluster.live(), cluster.self(), group);
-        }
-
-        @Override
-        public boolean isInformed() {
-            return cluster.isInformed();
-        }
-
-        @Override
-        public boolean isFit() {
-            return cluster.isFit();
-        }
-
-        @Override
-        public boolean isSteady(String peer) {
-            return !cluster.isFlapping(peer)
-                    && cluster.lag(peer).compareTo(ClusterTiming.DEFAULT.ackTimeout()) <= 0;
-        }
-
-        @Override
-        public boolean isInMajority() {
-            return cluster.isInMajority();
-        }
-
-        @Override
-        public void watch(Runnable listener) {
-            cluster.watch(listener);
-        }
+    @Override
+    public boolean isSteady(String peer) {
+      return !cluster.isFlapping(peer)
+          && cluster.lag(peer).compareTo(ClusterTiming.DEFAULT.ackTimeout()) <= 0;
     }
 
-    /// Applies the loaded settings, and the loaded groups with their copies for each source.
-    public void use(Configuration loaded, List<RuleGroupSpec> groups) {
-        storages.rulesLoaded(loaded.rules());
-        storages.catchUpWait(loaded.settings().catchUpWait());
-        rules.routingLoaded(loaded.hash());
-        Predicate<RuleGroupSpec> shadow =
-                group ->
-                        loaded.settings()
-                                .shadowRules()
-                                .filter(all -> all.isShadow(group))
-                                .isPresent();
-        RuleSettings settings = settings(loaded.settings(), externalUrl);
-        List<RuleGroupSpec> complete = loaded.settings().storages().withDefaults(groups, settings);
-        delays.use(loaded.settings(), complete);
-        rules.update(complete, settings, shadow).join();
+    @Override
+    public boolean isInMajority() {
+      return cluster.isInMajority();
     }
 
-    /// The default offsets of groups on remote storages.
-    public IngestionDelays delays() {
-        return delays;
+    @Override
+    public void watch(Runnable listener) {
+      cluster.watch(listener);
     }
+  }
 
-    /// Replaces the `for` timers that are to be continued from another rule engine.
-    public void inherit(List<InheritedTimer> timers) {
-        rules.inherit(timers);
-    }
+  /// Applies the loaded settings, and the loaded groups with their copies for each source.
+  public void use(Configuration loaded, List<RuleGroupSpec> groups) {
+    storages.rulesLoaded(loaded.rules());
+    storages.catchUpWait(loaded.settings().catchUpWait());
+    rules.routingLoaded(loaded.hash());
+    Predicate<RuleGroupSpec> shadow =
+        group -> loaded.settings().shadowRules().filter(all -> all.isShadow(group)).isPresent();
+    RuleSettings settings = settings(loaded.settings(), externalUrl);
+    List<RuleGroupSpec> complete = loaded.settings().storages().withDefaults(groups, settings);
+    delays.use(loaded.settings(), complete);
+    rules.update(complete, settings, shadow).join();
+  }
 
-    /// The keys of the groups in each dependency cycle.
-    public List<List<String>> cycles() throws InterruptedException {
-        return await(rules.cycles());
-    }
+  /// The default offsets of groups on remote storages.
+  public IngestionDelays delays() {
+    return delays;
+  }
 
-    /// The configuration and sample coverage of each live member.
-    public List<RuleMemberView> members() {
-        return rules.members().join();
-    }
+  /// Replaces the `for` timers that are to be continued from another rule engine.
+  public void inherit(List<InheritedTimer> timers) {
+    rules.inherit(timers);
+  }
 
-    public void limit(Quotas quotas) {
-        rules.limit(quotas);
-    }
+  /// The keys of the groups in each dependency cycle.
+  public List<List<String>> cycles() throws InterruptedException {
+    return await(rules.cycles());
+  }
 
-    public Map<String, Long> runningByTeam() throws InterruptedException {
-        return await(rules.runningByTeam());
-    }
+  /// The configuration and sample coverage of each live member.
+  public List<RuleMemberView> members() {
+    return rules.members().join();
+  }
 
-    /// How the live groups use external storages.
-    public List<StorageAccess> storageAccess() throws InterruptedException {
-        return storages.hasExternal() ? await(rules.storageAccess()) : List.of();
-    }
+  public void limit(Quotas quotas) {
+    rules.limit(quotas);
+  }
 
-    /// The current state of all groups.
-    public List<RuleGroupView> groups() throws InterruptedException {
-        return await(rules.groups());
-    }
+  public Map<String, Long> runningByTeam() throws InterruptedException {
+    return await(rules.runningByTeam());
+  }
 
-    private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-        try {
-            return future.get();
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("reading rule state failed", e);
-        }
-    }
+  /// How the live groups use external storages.
+  public List<StorageAccess> storageAccess() throws InterruptedException {
+    return storages.hasExternal() ? await(rules.storageAccess()) : List.of();
+  }
 
-    public RoutedStorages storages() {
-        return storages;
+  /// The current state of all groups.
+  public List<RuleGroupView> groups() throws InterruptedException {
+    return await(rules.groups());
+  }
+
+  private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+    try {
+      return future.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("reading rule state failed", e);
     }
+  }
+
+  public RoutedStorages storages() {
+    return storages;
+  }
 }

@@ -1,5 +1,19 @@
 package tocsin.server.member.sources;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.config.settings.PerSource;
 import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
@@ -17,250 +31,223 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.member.configuration.Configuration;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// Finds the rules that gave a server's own alerts only while it was the only sender: those that
 /// merge sources, and those whose joins relied on a label that is no longer constant. Tocsin cannot
 /// know what they are meant for, so they are reported until their file has an entry in
 /// `per_source`. Not thread-safe.
 final class MergedSources {
-    /// The time between two searches with the same rules and sources.
-    private static final Duration PAUSE = Duration.ofMinutes(5);
+  /// The time between two searches with the same rules and sources.
+  private static final Duration PAUSE = Duration.ofMinutes(5);
 
-    /// The series of a selector are those from this time before now.
-    private static final Duration WINDOW = Duration.ofHours(1);
+  /// The series of a selector are those from this time before now.
+  private static final Duration WINDOW = Duration.ofHours(1);
 
-    /// Until a new server has scraped its second target, all labels of the first are constant.
-    private static final Duration SETTLED = Duration.ofMinutes(2);
+  /// Until a new server has scraped its second target, all labels of the first are constant.
+  private static final Duration SETTLED = Duration.ofMinutes(2);
 
-    private static final String LABEL = "label";
+  private static final String LABEL = "label";
 
-    private final SeriesSource store;
-    private final ParserOptions syntax;
+  private final SeriesSource store;
+  private final ParserOptions syntax;
 
-    /// Remembers the labels that are no longer constant, for longer than the samples that show it.
-    private final Absences absences;
+  /// Remembers the labels that are no longer constant, for longer than the samples that show it.
+  private final Absences absences;
 
-    private final Map<String, Instant> constantSince = new HashMap<>();
-    private final Map<String, Instant> lastConstant = new HashMap<>();
+  private final Map<String, Instant> constantSince = new HashMap<>();
+  private final Map<String, Instant> lastConstant = new HashMap<>();
 
-    /// A rule stays here while its series come and go.
-    private final Set<Rule> merging = new HashSet<>();
+  /// A rule stays here while its series come and go.
+  private final Set<Rule> merging = new HashSet<>();
 
-    private final Map<String, Set<Rule>> relying = new TreeMap<>();
-    private Optional<Question> asked = Optional.empty();
-    private Instant searchedAt = Instant.EPOCH;
+  private final Map<String, Set<Rule>> relying = new TreeMap<>();
+  private Optional<Question> asked = Optional.empty();
+  private Instant searchedAt = Instant.EPOCH;
 
-    private record Rule(String file, String name, String expression, boolean isLive) {}
+  private record Rule(String file, String name, String expression, boolean isLive) {}
 
-    /// @param labels those that are no longer constant
-    private record Question(Set<Rule> rules, Set<Labels> sources, Set<String> labels) {}
+  /// @param labels those that are no longer constant
+  private record Question(Set<Rule> rules, Set<Labels> sources, Set<String> labels) {}
 
-    MergedSources(SeriesSource store, ParserOptions syntax, Absences absences) {
-        this.store = store;
-        this.syntax = syntax;
-        this.absences = absences;
+  MergedSources(SeriesSource store, ParserOptions syntax, Absences absences) {
+    this.store = store;
+    this.syntax = syntax;
+    this.absences = absences;
+  }
+
+  /// Blocks.
+  ///
+  /// @param silent the sources whose alarms fire
+  Optional<Problem> find(
+      Configuration config, InferredSources.Result senders, Set<Labels> silent, Instant now)
+      throws SourceException {
+    if (senders.equals(InferredSources.Result.NONE)) {
+      return Optional.empty();
     }
-
-    /// Blocks.
-    ///
-    /// @param silent the sources whose alarms fire
-    Optional<Problem> find(
-            Configuration config, InferredSources.Result senders, Set<Labels> silent, Instant now)
-            throws SourceException {
-        if (senders.equals(InferredSources.Result.NONE)) {
-            return Optional.empty();
-        }
-        var sources = new TreeSet<>(senders.recent());
-        silent.stream().filter(senders.known()::contains).forEach(sources::add);
-        Set<String> labels = noLongerConstant(senders, now);
-        Set<Rule> rules = sources.size() > 1 || !labels.isEmpty() ? undecided(config) : Set.of();
-        var question = new Question(rules, sources, labels);
-        if (!asked.equals(Optional.of(question))
-                || Duration.between(searchedAt, now).abs().compareTo(PAUSE) >= 0) {
-            search(question, now);
-            remember(now);
-            asked = Optional.of(question);
-            searchedAt = now;
-        }
-        return problem(sources);
+    var sources = new TreeSet<>(senders.recent());
+    silent.stream().filter(senders.known()::contains).forEach(sources::add);
+    Set<String> labels = noLongerConstant(senders, now);
+    Set<Rule> rules = sources.size() > 1 || !labels.isEmpty() ? undecided(config) : Set.of();
+    var question = new Question(rules, sources, labels);
+    if (!asked.equals(Optional.of(question))
+        || Duration.between(searchedAt, now).abs().compareTo(PAUSE) >= 0) {
+      search(question, now);
+      remember(now);
+      asked = Optional.of(question);
+      searchedAt = now;
     }
+    return problem(sources);
+  }
 
-    private Set<String> noLongerConstant(InferredSources.Result senders, Instant now) {
-        constantSince.keySet().retainAll(senders.constant());
-        for (String name : senders.constant()) {
-            if (!constantSince.computeIfAbsent(name, _ -> now).plus(SETTLED).isAfter(now)) {
-                lastConstant.put(name, now);
-            }
-        }
-        lastConstant.values().removeIf(now.minus(WINDOW)::isAfter);
-        var labels = new TreeSet<>(lastConstant.keySet());
-        absences.open(ProblemKind.SOURCES_MERGED)
-                .forEach(each -> labels.add(each.subject().get(LABEL)));
-        labels.retainAll(senders.varying());
-        return labels;
+  private Set<String> noLongerConstant(InferredSources.Result senders, Instant now) {
+    constantSince.keySet().retainAll(senders.constant());
+    for (String name : senders.constant()) {
+      if (!constantSince.computeIfAbsent(name, _ -> now).plus(SETTLED).isAfter(now)) {
+        lastConstant.put(name, now);
+      }
     }
+    lastConstant.values().removeIf(now.minus(WINDOW)::isAfter);
+    var labels = new TreeSet<>(lastConstant.keySet());
+    absences
+        .open(ProblemKind.SOURCES_MERGED)
+        .forEach(each -> labels.add(each.subject().get(LABEL)));
+    labels.retainAll(senders.varying());
+    return labels;
+  }
 
-    /// The server's own rules on the embedded store whose files have no entry in `per_source`.
-    private static Set<Rule> undecided(Configuration config) {
-        Set<String> live =
-                config.liveRules().stream().map(RuleGroupSpec::key).collect(Collectors.toSet());
-        var rules = new HashSet<Rule>();
-        for (RuleGroupSpec group : config.rules()) {
-            if (PerSource.isEligible(group)
-                    && PerSource.first(config.settings().perSource(), group).isEmpty()
-                    && config.settings().storages().of(group).equals(Storages.LOCAL)) {
-                for (RuleSpec rule : group.rules()) {
-                    rules.add(
-                            new Rule(
-                                    group.file(),
-                                    rule.name(),
-                                    rule.expression(),
-                                    live.contains(group.key())));
-                }
-            }
+  /// The server's own rules on the embedded store whose files have no entry in `per_source`.
+  private static Set<Rule> undecided(Configuration config) {
+    Set<String> live =
+        config.liveRules().stream().map(RuleGroupSpec::key).collect(Collectors.toSet());
+    var rules = new HashSet<Rule>();
+    for (RuleGroupSpec group : config.rules()) {
+      if (PerSource.isEligible(group)
+          && PerSource.first(config.settings().perSource(), group).isEmpty()
+          && config.settings().storages().of(group).equals(Storages.LOCAL)) {
+        for (RuleSpec rule : group.rules()) {
+          rules.add(
+              new Rule(group.file(), rule.name(), rule.expression(), live.contains(group.key())));
         }
-        return rules;
+      }
     }
+    return rules;
+  }
 
-    private void search(Question question, Instant now) throws SourceException {
-        Set<Labels> sources = question.sources();
-        merging.retainAll(sources.size() > 1 ? question.rules() : Set.of());
-        if (sources.size() > 1) {
-            var flow = new LabelFlow(ofSources(sources, now));
-            for (Rule rule : question.rules()) {
-                if (!merging.contains(rule)
-                        && flow.merges(Parser.parse(rule.expression(), syntax), sources)) {
-                    merging.add(rule);
-                }
-            }
+  private void search(Question question, Instant now) throws SourceException {
+    Set<Labels> sources = question.sources();
+    merging.retainAll(sources.size() > 1 ? question.rules() : Set.of());
+    if (sources.size() > 1) {
+      var flow = new LabelFlow(ofSources(sources, now));
+      for (Rule rule : question.rules()) {
+        if (!merging.contains(rule)
+            && flow.merges(Parser.parse(rule.expression(), syntax), sources)) {
+          merging.add(rule);
         }
-        relying.keySet().retainAll(question.labels());
-        var flow =
-                new LabelFlow(selector ->
-                        select(
-                                selector,
-                                series -> series.without(List.of(Labels.METRIC_NAME)),
-                                now));
-        for (String label : question.labels()) {
-            Set<Rule> found = relying.computeIfAbsent(label, _ -> new HashSet<>());
-            found.retainAll(question.rules());
-            for (Rule rule : question.rules()) {
-                if (!found.contains(rule)
-                        && flow.reliesOn(Parser.parse(rule.expression(), syntax), label)) {
-                    found.add(rule);
-                }
-            }
-        }
-        relying.values().removeIf(Set::isEmpty);
+      }
     }
+    relying.keySet().retainAll(question.labels());
+    var flow =
+        new LabelFlow(selector ->
+            select(selector, series -> series.without(List.of(Labels.METRIC_NAME)), now));
+    for (String label : question.labels()) {
+      Set<Rule> found = relying.computeIfAbsent(label, _ -> new HashSet<>());
+      found.retainAll(question.rules());
+      for (Rule rule : question.rules()) {
+        if (!found.contains(rule)
+            && flow.reliesOn(Parser.parse(rule.expression(), syntax), label)) {
+          found.add(rule);
+        }
+      }
+    }
+    relying.values().removeIf(Set::isEmpty);
+  }
 
-    /// Leaves out the values that are no source's, such as an exporter's own.
-    private LabelFlow.Selected ofSources(Set<Labels> sources, Instant now) {
-        Set<String> names = sources.iterator().next().toMap().keySet();
-        var known = new HashMap<List<Matcher>, Set<Labels>>();
-        return selector -> {
-            Set<Labels> values = known.get(selector);
-            if (values == null) {
-                values = select(selector, series -> series.retain(names), now);
-                values.removeIf(value ->
-                        sources.stream()
-                                .noneMatch(source -> SourceSeries.hasLabels(source, value)));
-                known.put(selector, values);
-            }
-            return values;
-        };
-    }
+  /// Leaves out the values that are no source's, such as an exporter's own.
+  private LabelFlow.Selected ofSources(Set<Labels> sources, Instant now) {
+    Set<String> names = sources.iterator().next().toMap().keySet();
+    var known = new HashMap<List<Matcher>, Set<Labels>>();
+    return selector -> {
+      Set<Labels> values = known.get(selector);
+      if (values == null) {
+        values = select(selector, series -> series.retain(names), now);
+        values.removeIf(
+            value -> sources.stream().noneMatch(source -> SourceSeries.hasLabels(source, value)));
+        known.put(selector, values);
+      }
+      return values;
+    };
+  }
 
-    private Set<Labels> select(List<Matcher> matchers, UnaryOperator<Labels> part, Instant now)
-            throws SourceException {
-        var found = new HashSet<Labels>();
-        try (SeriesSource.Selector selector = store.prepare(matchers)) {
-            for (SeriesSource.Series series :
-                    selector.select(now.minus(WINDOW).toEpochMilli(), now.toEpochMilli())
-                            .series()) {
-                found.add(part.apply(series.labels()));
-            }
-        }
-        return found;
+  private Set<Labels> select(List<Matcher> matchers, UnaryOperator<Labels> part, Instant now)
+      throws SourceException {
+    var found = new HashSet<Labels>();
+    try (SeriesSource.Selector selector = store.prepare(matchers)) {
+      for (SeriesSource.Series series :
+          selector.select(now.minus(WINDOW).toEpochMilli(), now.toEpochMilli()).series()) {
+        found.add(part.apply(series.labels()));
+      }
     }
+    return found;
+  }
 
-    private void remember(Instant now) {
-        var added = new HashSet<>(relying.keySet());
-        for (Absence absence : absences.open(ProblemKind.SOURCES_MERGED)) {
-            if (!added.remove(absence.subject().get(LABEL))) {
-                absences.end(absence);
-            }
-        }
-        for (String label : added) {
-            absences.add(
-                    Absence.of(
-                            ProblemKind.SOURCES_MERGED,
-                            Labels.of(LABEL, label),
-                            now,
-                            Labels.EMPTY,
-                            "The label " + label + " is no longer constant"));
-        }
+  private void remember(Instant now) {
+    var added = new HashSet<>(relying.keySet());
+    for (Absence absence : absences.open(ProblemKind.SOURCES_MERGED)) {
+      if (!added.remove(absence.subject().get(LABEL))) {
+        absences.end(absence);
+      }
     }
+    for (String label : added) {
+      absences.add(
+          Absence.of(
+              ProblemKind.SOURCES_MERGED,
+              Labels.of(LABEL, label),
+              now,
+              Labels.EMPTY,
+              "The label " + label + " is no longer constant"));
+    }
+  }
 
-    private Optional<Problem> problem(Set<Labels> sources) {
-        var causes = new ArrayList<String>();
-        var rules = new HashSet<>(merging);
-        if (!merging.isEmpty()) {
-            causes.add(
-                    "Rules merge sources that differ in "
-                            + Problem.names(differing(sources))
-                            + ", so one can make up for another");
-        }
-        if (!relying.isEmpty()) {
-            causes.add(
-                    "Joins relied on all targets having the same "
-                            + Problem.names(relying.keySet().stream())
-                            + ", and no longer match");
-            relying.values().forEach(rules::addAll);
-        }
-        if (rules.isEmpty()) {
-            return Optional.empty();
-        }
-        Map<String, Long> byFile =
-                rules.stream().collect(Collectors.groupingBy(Rule::file, Collectors.counting()));
-        causes.add(
-                "Affected rules: %s (%s)"
-                        .formatted(
-                                Problem.names(
-                                        byFile.entrySet().stream()
-                                                .map(each ->
-                                                        each.getValue() + " in " + each.getKey())),
-                                Problem.names(rules.stream().map(Rule::name))));
-        return Optional.of(
-                new Problem(
-                        ProblemKind.SOURCES_MERGED,
-                        Labels.EMPTY,
-                        rules.stream().anyMatch(Rule::isLive)
-                                ? Problem.State.FIRING
-                                : Problem.State.QUIET,
-                        String.join(". ", causes),
-                        "Give each file an entry in evaluation.per_source: with that label in"
-                            + " `labels` to run it for each source, or with `labels: []` for all"
-                            + " sources together."));
+  private Optional<Problem> problem(Set<Labels> sources) {
+    var causes = new ArrayList<String>();
+    var rules = new HashSet<>(merging);
+    if (!merging.isEmpty()) {
+      causes.add(
+          "Rules merge sources that differ in "
+              + Problem.names(differing(sources))
+              + ", so one can make up for another");
     }
+    if (!relying.isEmpty()) {
+      causes.add(
+          "Joins relied on all targets having the same "
+              + Problem.names(relying.keySet().stream())
+              + ", and no longer match");
+      relying.values().forEach(rules::addAll);
+    }
+    if (rules.isEmpty()) {
+      return Optional.empty();
+    }
+    Map<String, Long> byFile =
+        rules.stream().collect(Collectors.groupingBy(Rule::file, Collectors.counting()));
+    causes.add(
+        "Affected rules: %s (%s)"
+            .formatted(
+                Problem.names(
+                    byFile.entrySet().stream()
+                        .map(each -> each.getValue() + " in " + each.getKey())),
+                Problem.names(rules.stream().map(Rule::name))));
+    return Optional.of(
+        new Problem(
+            ProblemKind.SOURCES_MERGED,
+            Labels.EMPTY,
+            rules.stream().anyMatch(Rule::isLive) ? Problem.State.FIRING : Problem.State.QUIET,
+            String.join(". ", causes),
+            "Give each file an entry in evaluation.per_source: with that label in"
+                + " `labels` to run it for each source, or with `labels: []` for all"
+                + " sources together."));
+  }
 
-    private static Stream<String> differing(Set<Labels> sources) {
-        return InferredSources.NAMES.stream()
-                .filter(name ->
-                        sources.stream().map(source -> source.get(name)).distinct().count() > 1);
-    }
+  private static Stream<String> differing(Set<Labels> sources) {
+    return InferredSources.NAMES.stream()
+        .filter(name -> sources.stream().map(source -> source.get(name)).distinct().count() > 1);
+  }
 }

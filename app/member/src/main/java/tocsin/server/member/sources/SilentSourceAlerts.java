@@ -1,17 +1,5 @@
 package tocsin.server.member.sources;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
-import tocsin.alert.Alert;
-import tocsin.labels.Labels;
-import tocsin.problem.Absence;
-import tocsin.problem.AlarmLabels;
-import tocsin.problem.ProblemKind;
-import tocsin.promql.SourceSeries;
-import tocsin.rules.AlertSink;
-import tocsin.server.sources.SourceReport;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -22,6 +10,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tocsin.alert.Alert;
+import tocsin.labels.Labels;
+import tocsin.problem.Absence;
+import tocsin.problem.AlarmLabels;
+import tocsin.problem.ProblemKind;
+import tocsin.promql.SourceSeries;
+import tocsin.rules.AlertSink;
+import tocsin.server.sources.SourceReport;
 
 /// Raises, renews and resolves `TocsinSourceSilent`. Every member sends the same alert, and the
 /// pipeline notifies it once. Not thread-safe.
@@ -29,179 +27,179 @@ import java.util.TreeSet;
 /// The alert inhibits the source's pages on absence, so it must outlast them: it is resolved only
 /// when the rules have seen that the source is back.
 final class SilentSourceAlerts {
-    static final String NAME = "TocsinSourceSilent";
+  static final String NAME = "TocsinSourceSilent";
 
-    private static final Logger LOG = LoggerFactory.getLogger(SilentSourceAlerts.class);
-    private static final String LAST_SAMPLE = "last_sample";
+  private static final Logger LOG = LoggerFactory.getLogger(SilentSourceAlerts.class);
+  private static final String LAST_SAMPLE = "last_sample";
 
-    /// Outlasts a restart, and the wait before a resolution.
-    private static final Duration LIFETIME = Duration.ofMinutes(15);
+  /// Outlasts a restart, and the wait before a resolution.
+  private static final Duration LIFETIME = Duration.ofMinutes(15);
 
-    private static final Duration RENEWAL = Duration.ofMinutes(1);
+  private static final Duration RENEWAL = Duration.ofMinutes(1);
 
-    /// A delay that falls by this much shows that a backlog is still arriving.
-    private static final Duration CATCHING_UP = Duration.ofSeconds(15);
+  /// A delay that falls by this much shows that a backlog is still arriving.
+  private static final Duration CATCHING_UP = Duration.ofSeconds(15);
 
-    private final AlertSink sink;
-    private final String link;
-    private final Map<Labels, Alert> firing = new TreeMap<>();
-    private final Map<Labels, Ending> ending = new HashMap<>();
+  private final AlertSink sink;
+  private final String link;
+  private final Map<Labels, Alert> firing = new TreeMap<>();
+  private final Map<Labels, Ending> ending = new HashMap<>();
 
-    private record Ending(Instant since, Duration delay) {}
+  private record Ending(Instant since, Duration delay) {}
 
-    SilentSourceAlerts(AlertSink sink, String externalUrl) {
-        this.sink = sink;
-        this.link = externalUrl + "/sources";
+  SilentSourceAlerts(AlertSink sink, String externalUrl) {
+    this.sink = sink;
+    this.link = externalUrl + "/sources";
+  }
+
+  /// A source's silence since its last sample.
+  static Absence absence(Labels source, Instant lastSample) {
+    return Absence.of(
+        ProblemKind.SOURCE_SILENT,
+        source,
+        lastSample,
+        Labels.EMPTY,
+        summary(source, Optional.of(lastSample)));
+  }
+
+  private static String summary(Labels source, Optional<Instant> lastSample) {
+    String subject =
+        source.isEmpty()
+            ? "No sender has sent samples"
+            : "The source " + SourceReport.nameOf(source) + " has sent no samples";
+    return subject + lastSample.map(at -> " since " + text(at)).orElse("") + ".";
+  }
+
+  private static String text(Instant time) {
+    return time.truncatedTo(ChronoUnit.SECONDS).toString();
+  }
+
+  /// The labels of the alert about a source.
+  static Labels labelsOf(Labels source, boolean isWarning) {
+    Labels usual = AlarmLabels.of(ProblemKind.SOURCE_SILENT, source);
+    return isWarning
+        ? AlarmLabels.withSeverity(ProblemKind.SOURCE_SILENT, usual, "warning")
+        : usual;
+  }
+
+  /// Whether a stored alert was raised here, and is no copy for another route.
+  static boolean isOriginal(Alert stored) {
+    return stored.annotations().has(LAST_SAMPLE);
+  }
+
+  /// The alert about a source.
+  ///
+  /// @param isExpected whether `expect` lists it, so that only a reload retires it
+  private Alert of(
+      Labels source,
+      Optional<Instant> lastSample,
+      boolean isExpected,
+      boolean isWarning,
+      Instant now) {
+    String remedy =
+        isExpected
+            ? "If it is gone for good, remove it from expect in evaluation.per_source."
+            : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
+    return new Alert(
+        labelsOf(source, isWarning),
+        Labels.of(
+            "summary",
+            summary(source, lastSample),
+            "description",
+            "Rules cannot detect problems there, nor see that firing alerts have ended."
+                + " Check the Prometheus and its remote write. "
+                + remedy,
+            LAST_SAMPLE,
+            lastSample.map(SilentSourceAlerts::text).orElse("unknown")),
+        now,
+        now.plus(LIFETIME),
+        now,
+        link,
+        false);
+  }
+
+  /// The sources whose alerts this member keeps firing.
+  Set<Labels> sources() {
+    return new TreeSet<>(firing.keySet());
+  }
+
+  boolean isFiring(Labels source) {
+    return firing.containsKey(source);
+  }
+
+  /// The last sample before a source fell silent, to the second.
+  Optional<Instant> lastSample(Labels source) {
+    try {
+      return Optional.ofNullable(firing.get(source))
+          .map(alert -> Instant.parse(alert.annotations().get(LAST_SAMPLE)));
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
     }
+  }
 
-    /// A source's silence since its last sample.
-    static Absence absence(Labels source, Instant lastSample) {
-        return Absence.of(
-                ProblemKind.SOURCE_SILENT,
-                source,
-                lastSample,
-                Labels.EMPTY,
-                summary(source, Optional.of(lastSample)));
-    }
+  /// Continues an alert from before this member started.
+  void restore(Labels source, boolean isWarning, Alert stored) {
+    firing.put(source, stored.labelled(labelsOf(source, isWarning)));
+  }
 
-    private static String summary(Labels source, Optional<Instant> lastSample) {
-        String subject =
-                source.isEmpty()
-                        ? "No sender has sent samples"
-                        : "The source " + SourceReport.nameOf(source) + " has sent no samples";
-        return subject + lastSample.map(at -> " since " + text(at)).orElse("") + ".";
+  /// Raises the alert, or keeps it firing with the severity that it has.
+  void silent(
+      Labels source,
+      Optional<Instant> lastSample,
+      boolean isExpected,
+      boolean isWarning,
+      Instant now) {
+    ending.remove(source);
+    if (firing.containsKey(source)) {
+      renew(source, RENEWAL, now);
+    } else if (firing.keySet().stream()
+        .noneMatch(wider -> !wider.isEmpty() && SourceSeries.hasLabels(source, wider))) {
+      // Entries with different labels know one server under several names.
+      LOG.atWarn()
+          .addKeyValue("sender", SourceReport.nameOf(source))
+          .log("A source has stopped sending samples");
+      send(source, of(source, lastSample, isExpected, isWarning, now));
     }
+  }
 
-    private static String text(Instant time) {
-        return time.truncatedTo(ChronoUnit.SECONDS).toString();
-    }
+  /// Keeps an alert from expiring while this member cannot judge. It does so seldom, because its
+  /// peers may know better.
+  void keep(Labels source, Instant now) {
+    renew(source, LIFETIME.dividedBy(2), now);
+  }
 
-    /// The labels of the alert about a source.
-    static Labels labelsOf(Labels source, boolean isWarning) {
-        Labels usual = AlarmLabels.of(ProblemKind.SOURCE_SILENT, source);
-        return isWarning
-                ? AlarmLabels.withSeverity(ProblemKind.SOURCE_SILENT, usual, "warning")
-                : usual;
+  private void renew(Labels source, Duration after, Instant now) {
+    Alert alert = firing.get(source);
+    if (alert != null && !now.isBefore(alert.updatedAt().plus(after))) {
+      send(source, alert.heardAt(now).endingAt(now.plus(LIFETIME)));
     }
+  }
 
-    /// Whether a stored alert was raised here, and is no copy for another route.
-    static boolean isOriginal(Alert stored) {
-        return stored.annotations().has(LAST_SAMPLE);
-    }
+  private void send(Labels source, Alert alert) {
+    firing.put(source, alert);
+    sink.acceptAlarm(alert);
+  }
 
-    /// The alert about a source.
-    ///
-    /// @param isExpected whether `expect` lists it, so that only a reload retires it
-    private Alert of(
-            Labels source,
-            Optional<Instant> lastSample,
-            boolean isExpected,
-            boolean isWarning,
-            Instant now) {
-        String remedy =
-                isExpected
-                        ? "If it is gone for good, remove it from expect in evaluation.per_source."
-                        : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
-        return new Alert(
-                labelsOf(source, isWarning),
-                Labels.of(
-                        "summary",
-                        summary(source, lastSample),
-                        "description",
-                        "Rules cannot detect problems there, nor see that firing alerts have ended."
-                                + " Check the Prometheus and its remote write. "
-                                + remedy,
-                        LAST_SAMPLE,
-                        lastSample.map(SilentSourceAlerts::text).orElse("unknown")),
-                now,
-                now.plus(LIFETIME),
-                now,
-                link,
-                false);
+  /// Resolves the alert once the source has caught up and `wait` has passed. It is not renewed
+  /// meanwhile, which could undo a peer's resolution.
+  void ended(Labels source, Duration delay, Duration wait, Instant now) {
+    Alert alert = firing.get(source);
+    if (alert == null) {
+      return;
     }
-
-    /// The sources whose alerts this member keeps firing.
-    Set<Labels> sources() {
-        return new TreeSet<>(firing.keySet());
+    Ending end = ending.get(source);
+    if (end == null) {
+      ending.put(source, new Ending(now, delay));
+    } else if (delay.plus(CATCHING_UP).compareTo(end.delay()) < 0) {
+      ending.put(source, new Ending(now, delay));
+      renew(source, RENEWAL, now);
+    } else if (!now.isBefore(end.since().plus(wait)) && now.isAfter(alert.startsAt())) {
+      firing.remove(source);
+      ending.remove(source);
+      LOG.atInfo()
+          .addKeyValue("sender", SourceReport.nameOf(source))
+          .log("A silent source is back, or was retired");
+      sink.acceptAlarm(alert.heardAt(now).endingAt(now));
     }
-
-    boolean isFiring(Labels source) {
-        return firing.containsKey(source);
-    }
-
-    /// The last sample before a source fell silent, to the second.
-    Optional<Instant> lastSample(Labels source) {
-        try {
-            return Optional.ofNullable(firing.get(source))
-                    .map(alert -> Instant.parse(alert.annotations().get(LAST_SAMPLE)));
-        } catch (DateTimeParseException _) {
-            return Optional.empty();
-        }
-    }
-
-    /// Continues an alert from before this member started.
-    void restore(Labels source, boolean isWarning, Alert stored) {
-        firing.put(source, stored.labelled(labelsOf(source, isWarning)));
-    }
-
-    /// Raises the alert, or keeps it firing with the severity that it has.
-    void silent(
-            Labels source,
-            Optional<Instant> lastSample,
-            boolean isExpected,
-            boolean isWarning,
-            Instant now) {
-        ending.remove(source);
-        if (firing.containsKey(source)) {
-            renew(source, RENEWAL, now);
-        } else if (firing.keySet().stream()
-                .noneMatch(wider -> !wider.isEmpty() && SourceSeries.hasLabels(source, wider))) {
-            // Entries with different labels know one server under several names.
-            LOG.atWarn()
-                    .addKeyValue("sender", SourceReport.nameOf(source))
-                    .log("A source has stopped sending samples");
-            send(source, of(source, lastSample, isExpected, isWarning, now));
-        }
-    }
-
-    /// Keeps an alert from expiring while this member cannot judge. It does so seldom, because its
-    /// peers may know better.
-    void keep(Labels source, Instant now) {
-        renew(source, LIFETIME.dividedBy(2), now);
-    }
-
-    private void renew(Labels source, Duration after, Instant now) {
-        Alert alert = firing.get(source);
-        if (alert != null && !now.isBefore(alert.updatedAt().plus(after))) {
-            send(source, alert.heardAt(now).endingAt(now.plus(LIFETIME)));
-        }
-    }
-
-    private void send(Labels source, Alert alert) {
-        firing.put(source, alert);
-        sink.acceptAlarm(alert);
-    }
-
-    /// Resolves the alert once the source has caught up and `wait` has passed. It is not renewed
-    /// meanwhile, which could undo a peer's resolution.
-    void ended(Labels source, Duration delay, Duration wait, Instant now) {
-        Alert alert = firing.get(source);
-        if (alert == null) {
-            return;
-        }
-        Ending end = ending.get(source);
-        if (end == null) {
-            ending.put(source, new Ending(now, delay));
-        } else if (delay.plus(CATCHING_UP).compareTo(end.delay()) < 0) {
-            ending.put(source, new Ending(now, delay));
-            renew(source, RENEWAL, now);
-        } else if (!now.isBefore(end.since().plus(wait)) && now.isAfter(alert.startsAt())) {
-            firing.remove(source);
-            ending.remove(source);
-            LOG.atInfo()
-                    .addKeyValue("sender", SourceReport.nameOf(source))
-                    .log("A silent source is back, or was retired");
-            sink.acceptAlarm(alert.heardAt(now).endingAt(now));
-        }
-    }
+  }
 }

@@ -1,5 +1,14 @@
 package tocsin.server.member.sources;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 import tocsin.config.settings.PerSource;
 import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
@@ -13,123 +22,103 @@ import tocsin.promql.source.SourceException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.promql.Selectors;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
-
 /// Finds out whether a live rule reads the samples of a source. Not thread-safe.
 final class SourceReaders {
-    /// The series of a source are those from this time before its last sample.
-    private static final Duration WINDOW = Duration.ofHours(1);
+  /// The series of a source are those from this time before its last sample.
+  private static final Duration WINDOW = Duration.ofHours(1);
 
-    private final SeriesSource store;
-    private final ParserOptions syntax;
-    private final Map<Labels, Answer> answers = new HashMap<>();
+  private final SeriesSource store;
+  private final ParserOptions syntax;
+  private final Map<Labels, Answer> answers = new HashMap<>();
 
-    private record Answer(List<RuleGroupSpec> groups, Instant lastSample, boolean isRead) {}
+  private record Answer(List<RuleGroupSpec> groups, Instant lastSample, boolean isRead) {}
 
-    SourceReaders(SeriesSource store, ParserOptions syntax) {
-        this.store = store;
-        this.syntax = syntax;
+  SourceReaders(SeriesSource store, ParserOptions syntax) {
+    this.store = store;
+    this.syntax = syntax;
+  }
+
+  /// Forgets all other sources.
+  void retain(Set<Labels> sources) {
+    answers.keySet().retainAll(sources);
+  }
+
+  /// A rule that is copied for the source counts even if it reads no series. Blocks.
+  boolean isRead(Labels source, Instant lastSample, SourceMonitor.Situation at)
+      throws SourceException {
+    List<RuleGroupSpec> groups =
+        at.config().liveRules().stream()
+            .filter(group -> at.config().settings().storages().of(group).equals(Storages.LOCAL))
+            .toList();
+    Answer answer = answers.get(source);
+    if (answer == null
+        || !answer.lastSample().equals(lastSample)
+        || !answer.groups().equals(groups)) {
+      answer = new Answer(groups, lastSample, search(groups, source, lastSample, at));
+      answers.put(source, answer);
     }
+    return answer.isRead();
+  }
 
-    /// Forgets all other sources.
-    void retain(Set<Labels> sources) {
-        answers.keySet().retainAll(sources);
+  private boolean search(
+      List<RuleGroupSpec> groups, Labels source, Instant last, SourceMonitor.Situation at)
+      throws SourceException {
+    var selectors = new HashSet<List<Matcher>>();
+    for (RuleGroupSpec group : groups) {
+      Optional<PerSource> entry = PerSource.of(at.config().settings().perSource(), group);
+      if (entry.isEmpty()) {
+        group.rules().stream()
+            .flatMap(rule -> Selectors.of(Parser.parse(rule.expression(), syntax)).stream())
+            .forEach(each ->
+                selectors.add(group.readScope().map(team -> team.confine(each)).orElse(each)));
+      } else if (entry.get().allows(source)) {
+        return true;
+      }
     }
+    List<Matcher> sent = SourceActivity.sentBy(source, SourceActivity.notIn(at.found().written()));
+    for (List<Matcher> selector : selectors) {
+      if (hasSeries(Stream.concat(selector.stream(), sent.stream()).toList(), last)) {
+        return true;
+      }
+    }
+    if (at.infersSources() && !source.isEmpty() && readsItsExporters(selectors, source, last, at)) {
+      return true;
+    }
+    // Once the samples have passed their retention, any selector may have read them.
+    return !selectors.isEmpty() && !hasSeries(sent, last);
+  }
 
-    /// A rule that is copied for the source counts even if it reads no series. Blocks.
-    boolean isRead(Labels source, Instant lastSample, SourceMonitor.Situation at)
-            throws SourceException {
-        List<RuleGroupSpec> groups =
-                at.config().liveRules().stream()
-                        .filter(group ->
-                                at.config().settings().storages().of(group).equals(Storages.LOCAL))
-                        .toList();
-        Answer answer = answers.get(source);
-        if (answer == null
-                || !answer.lastSample().equals(lastSample)
-                || !answer.groups().equals(groups)) {
-            answer = new Answer(groups, lastSample, search(groups, source, lastSample, at));
-            answers.put(source, answer);
-        }
-        return answer.isRead();
+  /// An exporter's own `cluster` replaces that of its source, but the series keeps its target.
+  private boolean readsItsExporters(
+      Set<List<Matcher>> selectors, Labels source, Instant last, SourceMonitor.Situation at)
+      throws SourceException {
+    var targets = new HashSet<Labels>();
+    select(SourceActivity.sentBy(source, SourceActivity.UP), last)
+        .forEach(up -> targets.add(ExporterLabels.targetOf(up.labels())));
+    targets.remove(Labels.EMPTY);
+    Matcher notWritten = SourceActivity.notIn(at.found().written());
+    for (List<Matcher> selector : selectors) {
+      if (select(Stream.concat(selector.stream(), Stream.of(notWritten)).toList(), last).stream()
+          .map(SeriesSource.Series::labels)
+          .filter(series -> targets.contains(ExporterLabels.targetOf(series)))
+          .anyMatch(series ->
+              at.inferred().stream().noneMatch(other -> SourceSeries.hasLabels(series, other)))) {
+        return true;
+      }
     }
+    return false;
+  }
 
-    private boolean search(
-            List<RuleGroupSpec> groups, Labels source, Instant last, SourceMonitor.Situation at)
-            throws SourceException {
-        var selectors = new HashSet<List<Matcher>>();
-        for (RuleGroupSpec group : groups) {
-            Optional<PerSource> entry = PerSource.of(at.config().settings().perSource(), group);
-            if (entry.isEmpty()) {
-                group.rules().stream()
-                        .flatMap(rule ->
-                                Selectors.of(Parser.parse(rule.expression(), syntax)).stream())
-                        .forEach(each ->
-                                selectors.add(
-                                        group.readScope()
-                                                .map(team -> team.confine(each))
-                                                .orElse(each)));
-            } else if (entry.get().allows(source)) {
-                return true;
-            }
-        }
-        List<Matcher> sent =
-                SourceActivity.sentBy(source, SourceActivity.notIn(at.found().written()));
-        for (List<Matcher> selector : selectors) {
-            if (hasSeries(Stream.concat(selector.stream(), sent.stream()).toList(), last)) {
-                return true;
-            }
-        }
-        if (at.infersSources()
-                && !source.isEmpty()
-                && readsItsExporters(selectors, source, last, at)) {
-            return true;
-        }
-        // Once the samples have passed their retention, any selector may have read them.
-        return !selectors.isEmpty() && !hasSeries(sent, last);
-    }
+  private boolean hasSeries(List<Matcher> matchers, Instant last) throws SourceException {
+    return !select(matchers, last).isEmpty();
+  }
 
-    /// An exporter's own `cluster` replaces that of its source, but the series keeps its target.
-    private boolean readsItsExporters(
-            Set<List<Matcher>> selectors, Labels source, Instant last, SourceMonitor.Situation at)
-            throws SourceException {
-        var targets = new HashSet<Labels>();
-        select(SourceActivity.sentBy(source, SourceActivity.UP), last)
-                .forEach(up -> targets.add(ExporterLabels.targetOf(up.labels())));
-        targets.remove(Labels.EMPTY);
-        Matcher notWritten = SourceActivity.notIn(at.found().written());
-        for (List<Matcher> selector : selectors) {
-            if (select(Stream.concat(selector.stream(), Stream.of(notWritten)).toList(), last)
-                    .stream()
-                    .map(SeriesSource.Series::labels)
-                    .filter(series -> targets.contains(ExporterLabels.targetOf(series)))
-                    .anyMatch(series ->
-                            at.inferred().stream()
-                                    .noneMatch(other -> SourceSeries.hasLabels(series, other)))) {
-                return true;
-            }
-        }
-        return false;
+  private List<SeriesSource.Series> select(List<Matcher> matchers, Instant last)
+      throws SourceException {
+    try (SeriesSource.Selector selector = store.prepare(matchers)) {
+      return selector
+          .select(last.minus(WINDOW).toEpochMilli(), last.plusSeconds(1).toEpochMilli())
+          .series();
     }
-
-    private boolean hasSeries(List<Matcher> matchers, Instant last) throws SourceException {
-        return !select(matchers, last).isEmpty();
-    }
-
-    private List<SeriesSource.Series> select(List<Matcher> matchers, Instant last)
-            throws SourceException {
-        try (SeriesSource.Selector selector = store.prepare(matchers)) {
-            return selector.select(
-                            last.minus(WINDOW).toEpochMilli(), last.plusSeconds(1).toEpochMilli())
-                    .series();
-        }
-    }
+  }
 }

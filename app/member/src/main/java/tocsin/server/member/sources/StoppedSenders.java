@@ -1,5 +1,17 @@
 package tocsin.server.member.sources;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
 import tocsin.alert.Alert;
 import tocsin.config.settings.SourceTimeout;
 import tocsin.labels.Labels;
@@ -23,289 +35,261 @@ import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.stream.Collectors;
-
 /// Finds a sender that has died while others go on, if an alert has ended for lack of its samples.
 ///
 /// Samples do not name their sender. So a sender is a batch of `up` series that stopped together,
 /// without stale markers. An alert is its own if it has more labels in common with one of these
 /// than with any other `up`.
 public final class StoppedSenders implements Detector {
-    /// The last samples of a batch are at most this far apart.
-    private static final Duration TOGETHER = Duration.ofMinutes(2);
+  /// The last samples of a batch are at most this far apart.
+  private static final Duration TOGETHER = Duration.ofMinutes(2);
 
-    /// An alert that ends sooner after the last sample has seen a real recovery.
-    private static final Duration LAST_EVALUATION = Duration.ofMinutes(2);
+  /// An alert that ends sooner after the last sample has seen a real recovery.
+  private static final Duration LAST_EVALUATION = Duration.ofMinutes(2);
 
-    /// The ended alerts that are compared with all targets, for each batch.
-    private static final int MAX_ALERTS = 200;
+  /// The ended alerts that are compared with all targets, for each batch.
+  private static final int MAX_ALERTS = 200;
 
-    /// The targets of a batch by which its return is recognized.
-    private static final int MAX_REMEMBERED = 50;
+  /// The targets of a batch by which its return is recognized.
+  private static final int MAX_REMEMBERED = 50;
 
-    /// In the evidence of an absence, this says that no other sender has the same labels.
-    private static final String UNIQUE = "unique";
+  /// In the evidence of an absence, this says that no other sender has the same labels.
+  private static final String UNIQUE = "unique";
 
-    /// Later, the samples that show when a series began may have been deleted.
-    private static final Duration RENAMING = Duration.ofDays(1);
+  /// Later, the samples that show when a series began may have been deleted.
+  private static final Duration RENAMING = Duration.ofDays(1);
 
-    private static final List<String> TARGET = List.of("job", "instance");
+  private static final List<String> TARGET = List.of("job", "instance");
 
-    private final SeriesSource.Selector up;
-    private final PipelinePart pipeline;
-    private final ActiveConfiguration config;
-    private final Absences absences;
-    private final SampleBuffer buffer = new SampleBuffer();
+  private final SeriesSource.Selector up;
+  private final PipelinePart pipeline;
+  private final ActiveConfiguration config;
+  private final Absences absences;
+  private final SampleBuffer buffer = new SampleBuffer();
 
-    /// The last samples of the batches at the previous search. A sender that only lags has advanced
-    /// since.
-    private Set<Instant> previous = Set.of();
+  /// The last samples of the batches at the previous search. A sender that only lags has advanced
+  /// since.
+  private Set<Instant> previous = Set.of();
 
-    private record Target(SeriesSource.Series series, Labels labels, Instant last) {
-        String address() {
-            return labels.retain(TARGET).toString();
+  private record Target(SeriesSource.Series series, Labels labels, Instant last) {
+    String address() {
+      return labels.retain(TARGET).toString();
+    }
+  }
+
+  public StoppedSenders(
+      SeriesSource store, PipelinePart pipeline, ActiveConfiguration config, Absences absences) {
+    this.absences = absences;
+    this.up = store.prepare(List.of(SourceActivity.UP));
+    this.pipeline = pipeline;
+    this.config = config;
+  }
+
+  @Override
+  public Duration pause() {
+    return Duration.ofSeconds(30);
+  }
+
+  @Override
+  public List<Problem> find(Instant now)
+      throws SourceException, InterruptedException, ExecutionException {
+    Configuration current = config.current();
+    if (current.rules().isEmpty() || current.settings().sourceTimeout().isOff()) {
+      return List.of();
+    }
+    var stopped = new ArrayList<Target>();
+    var others = new ArrayList<Target>();
+    long from = now.minus(Absence.NEWS).minus(TOGETHER).toEpochMilli();
+    for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
+      Optional<Instant> last =
+          WithoutOwnSeries.isOwnUp(series.labels()) ? Optional.empty() : lastSample(series, now);
+      if (last.isPresent() && last.get().toEpochMilli() > from) {
+        var target = new Target(series, series.labels(), last.get());
+        (!StaleMarker.is(buffer.value(0))
+                    && isOverdue(target, current.settings().sourceTimeout(), now)
+                ? stopped
+                : others)
+            .add(target);
+      }
+    }
+    for (Absence absence : absences.open(ProblemKind.SAMPLES_STOPPED)) {
+      if (isBack(absence, stopped, now) || isBack(absence, others, now)) {
+        absences.end(absence);
+      }
+    }
+    // If all have stopped, the source is silent.
+    if (!stopped.isEmpty() && !others.isEmpty()) {
+      remember(batches(withoutRenamed(stopped, others)), others, current, now);
+    }
+    List<Absence> open = absences.open(ProblemKind.SAMPLES_STOPPED);
+    if (open.isEmpty()) {
+      return List.of();
+    }
+    DeadSenders reported =
+        pipeline
+            .loop()
+            .ask(() ->
+                DeadSenders.besides(
+                    ProblemKind.SAMPLES_STOPPED, pipeline.pipeline().views(), config.teamLabel()))
+            .get();
+    return open.stream().map(absence -> problem(absence, reported)).toList();
+  }
+
+  private void remember(
+      List<List<Target>> batches, List<Target> others, Configuration current, Instant now)
+      throws InterruptedException, ExecutionException {
+    List<Alert> ended = batches.isEmpty() ? List.of() : endedAlerts(current, now);
+    for (List<Target> batch : batches) {
+      Instant last = batch.getFirst().last();
+      if (previous.contains(last) && last.plus(Absence.NEWS).isAfter(now)) {
+        absence(batch, others, ended).ifPresent(absences::add);
+      }
+    }
+    previous = batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
+  }
+
+  /// Whether one of these targets shows that the sender goes on, under the same or other labels.
+  private boolean isBack(Absence absence, List<Target> targets, Instant now)
+      throws SourceException {
+    for (Target target : targets) {
+      if (!target.last().isAfter(absence.lastSeen())) {
+        continue;
+      }
+      boolean wasItsTarget = absence.evidence().has(target.address());
+      if (SourceSeries.hasLabels(target.labels(), absence.subject())) {
+        if (wasItsTarget || absence.evidence().has(UNIQUE)) {
+          return true;
         }
+      } else if (wasItsTarget
+          && absence.lastSeen().plus(RENAMING).isAfter(now)
+          && lastSample(target.series(), absence.lastSeen()).isEmpty()) {
+        return true;
+      }
     }
+    return false;
+  }
 
-    public StoppedSenders(
-            SeriesSource store,
-            PipelinePart pipeline,
-            ActiveConfiguration config,
-            Absences absences) {
-        this.absences = absences;
-        this.up = store.prepare(List.of(SourceActivity.UP));
-        this.pipeline = pipeline;
-        this.config = config;
-    }
+  private static Problem problem(Absence absence, DeadSenders reported) {
+    boolean isReported = reported.includes(absence.subject(), absence.lastSeen());
+    String example = absence.evidence().without(List.of(UNIQUE)).name(0);
+    return absence.problem(
+        ProblemKind.SAMPLES_STOPPED,
+        isReported ? State.PENDING : State.FIRING,
+        "Check the Prometheus that scrapes " + example + ".");
+  }
 
-    @Override
-    public Duration pause() {
-        return Duration.ofSeconds(30);
-    }
+  private Optional<Instant> lastSample(SeriesSource.Series series, Instant until)
+      throws SourceException {
+    buffer.clear();
+    series.last(until.minus(Duration.ofHours(1)).toEpochMilli(), until.toEpochMilli(), buffer);
+    return buffer.size() == 0
+        ? Optional.empty()
+        : Optional.of(Instant.ofEpochMilli(buffer.timestamp(0)));
+  }
 
-    @Override
-    public List<Problem> find(Instant now)
-            throws SourceException, InterruptedException, ExecutionException {
-        Configuration current = config.current();
-        if (current.rules().isEmpty() || current.settings().sourceTimeout().isOff()) {
-            return List.of();
-        }
-        var stopped = new ArrayList<Target>();
-        var others = new ArrayList<Target>();
-        long from = now.minus(Absence.NEWS).minus(TOGETHER).toEpochMilli();
-        for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
-            Optional<Instant> last =
-                    WithoutOwnSeries.isOwnUp(series.labels())
-                            ? Optional.empty()
-                            : lastSample(series, now);
-            if (last.isPresent() && last.get().toEpochMilli() > from) {
-                var target = new Target(series, series.labels(), last.get());
-                (!StaleMarker.is(buffer.value(0))
-                                        && isOverdue(
-                                                target, current.settings().sourceTimeout(), now)
-                                ? stopped
-                                : others)
-                        .add(target);
-            }
-        }
-        for (Absence absence : absences.open(ProblemKind.SAMPLES_STOPPED)) {
-            if (isBack(absence, stopped, now) || isBack(absence, others, now)) {
-                absences.end(absence);
-            }
-        }
-        // If all have stopped, the source is silent.
-        if (!stopped.isEmpty() && !others.isEmpty()) {
-            remember(batches(withoutRenamed(stopped, others)), others, current, now);
-        }
-        List<Absence> open = absences.open(ProblemKind.SAMPLES_STOPPED);
-        if (open.isEmpty()) {
-            return List.of();
-        }
-        DeadSenders reported =
-                pipeline.loop()
-                        .ask(() ->
-                                DeadSenders.besides(
-                                        ProblemKind.SAMPLES_STOPPED,
-                                        pipeline.pipeline().views(),
-                                        config.teamLabel()))
-                        .get();
-        return open.stream().map(absence -> problem(absence, reported)).toList();
-    }
+  private boolean isOverdue(Target target, SourceTimeout timeout, Instant now)
+      throws SourceException {
+    return target.last().plus(timeout.shortest()).isBefore(now)
+        && lastSample(target.series(), target.last().minusMillis(1))
+            .filter(before ->
+                target
+                    .last()
+                    .plus(timeout.of(Optional.of(Duration.between(before, target.last()))))
+                    .isBefore(now))
+            .isPresent();
+  }
 
-    private void remember(
-            List<List<Target>> batches, List<Target> others, Configuration current, Instant now)
-            throws InterruptedException, ExecutionException {
-        List<Alert> ended = batches.isEmpty() ? List.of() : endedAlerts(current, now);
-        for (List<Target> batch : batches) {
-            Instant last = batch.getFirst().last();
-            if (previous.contains(last) && last.plus(Absence.NEWS).isAfter(now)) {
-                absence(batch, others, ended).ifPresent(absences::add);
-            }
-        }
-        previous =
-                batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
+  /// A change of external labels ends each series, and starts another for the same target.
+  private List<Target> withoutRenamed(List<Target> stopped, List<Target> others)
+      throws SourceException {
+    Map<Labels, List<Target>> byAddress =
+        others.stream().collect(Collectors.groupingBy(each -> each.labels().retain(TARGET)));
+    var left = new ArrayList<Target>();
+    for (Target target : stopped) {
+      boolean isRenamed = false;
+      for (Target other : byAddress.getOrDefault(target.labels().retain(TARGET), List.of())) {
+        isRenamed |= lastSample(other.series(), target.last()).isEmpty();
+      }
+      if (!isRenamed) {
+        left.add(target);
+      }
     }
+    return left;
+  }
 
-    /// Whether one of these targets shows that the sender goes on, under the same or other labels.
-    private boolean isBack(Absence absence, List<Target> targets, Instant now)
-            throws SourceException {
-        for (Target target : targets) {
-            if (!target.last().isAfter(absence.lastSeen())) {
-                continue;
-            }
-            boolean wasItsTarget = absence.evidence().has(target.address());
-            if (SourceSeries.hasLabels(target.labels(), absence.subject())) {
-                if (wasItsTarget || absence.evidence().has(UNIQUE)) {
-                    return true;
-                }
-            } else if (wasItsTarget
-                    && absence.lastSeen().plus(RENAMING).isAfter(now)
-                    && lastSample(target.series(), absence.lastSeen()).isEmpty()) {
-                return true;
-            }
-        }
-        return false;
+  /// The newest come first, also within a batch.
+  private static List<List<Target>> batches(List<Target> stopped) {
+    var batches = new ArrayList<List<Target>>();
+    for (Target target :
+        stopped.stream().sorted(Comparator.comparing(Target::last).reversed()).toList()) {
+      if (batches.isEmpty()
+          || target.last().plus(TOGETHER).isBefore(batches.getLast().getFirst().last())) {
+        batches.add(new ArrayList<>());
+      }
+      batches.getLast().add(target);
     }
+    return batches;
+  }
 
-    private static Problem problem(Absence absence, DeadSenders reported) {
-        boolean isReported = reported.includes(absence.subject(), absence.lastSeen());
-        String example = absence.evidence().without(List.of(UNIQUE)).name(0);
-        return absence.problem(
-                ProblemKind.SAMPLES_STOPPED,
-                isReported ? State.PENDING : State.FIRING,
-                "Check the Prometheus that scrapes " + example + ".");
-    }
+  private List<Alert> endedAlerts(Configuration current, Instant now)
+      throws InterruptedException, ExecutionException {
+    Set<String> names =
+        current.liveRules().stream()
+            .flatMap(group -> group.rules().stream())
+            .map(RuleSpec::name)
+            .collect(Collectors.toSet());
+    return pipeline.loop().ask(() -> pipeline.pipeline().views().all()).get().stream()
+        .filter(alert -> alert.isResolved(now) && names.contains(alert.name()))
+        .toList();
+  }
 
-    private Optional<Instant> lastSample(SeriesSource.Series series, Instant until)
-            throws SourceException {
-        buffer.clear();
-        series.last(until.minus(Duration.ofHours(1)).toEpochMilli(), until.toEpochMilli(), buffer);
-        return buffer.size() == 0
-                ? Optional.empty()
-                : Optional.of(Instant.ofEpochMilli(buffer.timestamp(0)));
+  private Optional<Absence> absence(List<Target> batch, List<Target> others, List<Alert> ended) {
+    Instant last = batch.getFirst().last();
+    Labels first = AlarmLabels.withoutReplica(batch.getFirst().labels());
+    Labels sender =
+        first
+            .without(List.of(Labels.METRIC_NAME, "job", "instance"))
+            .filter(name ->
+                batch.stream().allMatch(each -> each.labels().get(name).equals(first.get(name))));
+    boolean isUnique = inCommon(sender, others) < sender.size();
+    // A Prometheus that restarts without a target writes no stale marker for it.
+    if (batch.size() == 1 && !isUnique) {
+      return Optional.empty();
     }
+    List<Alert> lost =
+        ended.stream()
+            .filter(alert ->
+                alert.startsAt().isBefore(last.plus(LAST_EVALUATION))
+                    && alert.endsAt().isAfter(last.plus(LAST_EVALUATION)))
+            .filter(alert -> SourceGroups.mayHold(sender, alert.labels()))
+            .limit(MAX_ALERTS)
+            .filter(alert -> inCommon(alert.labels(), batch) > inCommon(alert.labels(), others))
+            .toList();
+    if (lost.isEmpty()) {
+      return Optional.empty();
+    }
+    var evidence = new HashMap<String, String>();
+    batch.stream().limit(MAX_REMEMBERED).forEach(each -> evidence.put(each.address(), "true"));
+    if (isUnique) {
+      evidence.put(UNIQUE, "true");
+    }
+    String cause =
+        "Alerts have ended only because the samples of %d target(s)%s stopped at %s"
+            .formatted(
+                batch.size(),
+                sender.isEmpty() ? "" : " with " + sender,
+                last.truncatedTo(ChronoUnit.SECONDS));
+    return Optional.of(
+        Absence.of(ProblemKind.SAMPLES_STOPPED, sender, last, Labels.of(evidence), cause));
+  }
 
-    private boolean isOverdue(Target target, SourceTimeout timeout, Instant now)
-            throws SourceException {
-        return target.last().plus(timeout.shortest()).isBefore(now)
-                && lastSample(target.series(), target.last().minusMillis(1))
-                        .filter(before ->
-                                target.last()
-                                        .plus(
-                                                timeout.of(
-                                                        Optional.of(
-                                                                Duration.between(
-                                                                        before, target.last()))))
-                                        .isBefore(now))
-                        .isPresent();
-    }
-
-    /// A change of external labels ends each series, and starts another for the same target.
-    private List<Target> withoutRenamed(List<Target> stopped, List<Target> others)
-            throws SourceException {
-        Map<Labels, List<Target>> byAddress =
-                others.stream()
-                        .collect(Collectors.groupingBy(each -> each.labels().retain(TARGET)));
-        var left = new ArrayList<Target>();
-        for (Target target : stopped) {
-            boolean isRenamed = false;
-            for (Target other : byAddress.getOrDefault(target.labels().retain(TARGET), List.of())) {
-                isRenamed |= lastSample(other.series(), target.last()).isEmpty();
-            }
-            if (!isRenamed) {
-                left.add(target);
-            }
-        }
-        return left;
-    }
-
-    /// The newest come first, also within a batch.
-    private static List<List<Target>> batches(List<Target> stopped) {
-        var batches = new ArrayList<List<Target>>();
-        for (Target target :
-                stopped.stream().sorted(Comparator.comparing(Target::last).reversed()).toList()) {
-            if (batches.isEmpty()
-                    || target.last().plus(TOGETHER).isBefore(batches.getLast().getFirst().last())) {
-                batches.add(new ArrayList<>());
-            }
-            batches.getLast().add(target);
-        }
-        return batches;
-    }
-
-    private List<Alert> endedAlerts(Configuration current, Instant now)
-            throws InterruptedException, ExecutionException {
-        Set<String> names =
-                current.liveRules().stream()
-                        .flatMap(group -> group.rules().stream())
-                        .map(RuleSpec::name)
-                        .collect(Collectors.toSet());
-        return pipeline.loop().ask(() -> pipeline.pipeline().views().all()).get().stream()
-                .filter(alert -> alert.isResolved(now) && names.contains(alert.name()))
-                .toList();
-    }
-
-    private Optional<Absence> absence(List<Target> batch, List<Target> others, List<Alert> ended) {
-        Instant last = batch.getFirst().last();
-        Labels first = AlarmLabels.withoutReplica(batch.getFirst().labels());
-        Labels sender =
-                first.without(List.of(Labels.METRIC_NAME, "job", "instance"))
-                        .filter(name ->
-                                batch.stream()
-                                        .allMatch(each ->
-                                                each.labels().get(name).equals(first.get(name))));
-        boolean isUnique = inCommon(sender, others) < sender.size();
-        // A Prometheus that restarts without a target writes no stale marker for it.
-        if (batch.size() == 1 && !isUnique) {
-            return Optional.empty();
-        }
-        List<Alert> lost =
-                ended.stream()
-                        .filter(alert ->
-                                alert.startsAt().isBefore(last.plus(LAST_EVALUATION))
-                                        && alert.endsAt().isAfter(last.plus(LAST_EVALUATION)))
-                        .filter(alert -> SourceGroups.mayHold(sender, alert.labels()))
-                        .limit(MAX_ALERTS)
-                        .filter(alert ->
-                                inCommon(alert.labels(), batch) > inCommon(alert.labels(), others))
-                        .toList();
-        if (lost.isEmpty()) {
-            return Optional.empty();
-        }
-        var evidence = new HashMap<String, String>();
-        batch.stream().limit(MAX_REMEMBERED).forEach(each -> evidence.put(each.address(), "true"));
-        if (isUnique) {
-            evidence.put(UNIQUE, "true");
-        }
-        String cause =
-                "Alerts have ended only because the samples of %d target(s)%s stopped at %s"
-                        .formatted(
-                                batch.size(),
-                                sender.isEmpty() ? "" : " with " + sender,
-                                last.truncatedTo(ChronoUnit.SECONDS));
-        return Optional.of(
-                Absence.of(ProblemKind.SAMPLES_STOPPED, sender, last, Labels.of(evidence), cause));
-    }
-
-    /// The most labels that one of the targets has in common with these.
-    private static int inCommon(Labels all, List<Target> targets) {
-        Labels labels = AlarmLabels.withoutReplica(all);
-        return targets.stream()
-                .mapToInt(target ->
-                        labels.filter(name -> labels.get(name).equals(target.labels().get(name)))
-                                .size())
-                .max()
-                .orElse(0);
-    }
+  /// The most labels that one of the targets has in common with these.
+  private static int inCommon(Labels all, List<Target> targets) {
+    Labels labels = AlarmLabels.withoutReplica(all);
+    return targets.stream()
+        .mapToInt(target ->
+            labels.filter(name -> labels.get(name).equals(target.labels().get(name))).size())
+        .max()
+        .orElse(0);
+  }
 }

@@ -1,5 +1,16 @@
 package tocsin.server.ui.actions;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Fingerprint;
@@ -15,195 +26,171 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.ui.alerts.AckResult;
 import tocsin.server.ui.silences.SilencePlan;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
 ///
 /// @param scope what it acts on; empty for everything
 public record MessageActions(
-        Alerting alerting, AckService acks, Supplier<Route> routes, Optional<Scope> scope) {
+    Alerting alerting, AckService acks, Supplier<Route> routes, Optional<Scope> scope) {
 
-    /// A request that is repeated within this time updates its silences instead of adding more.
-    private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
+  /// A request that is repeated within this time updates its silences instead of adding more.
+  private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
 
-    /// Actions that are not confined yet.
-    public MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
-        this(alerting, acks, routes, Optional.empty());
+  /// Actions that are not confined yet.
+  public MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
+    this(alerting, acks, routes, Optional.empty());
+  }
+
+  MessageActions within(Optional<Scope> other) {
+    return new MessageActions(alerting, acks, routes, other);
+  }
+
+  /// For the user, if no alert is left to act on.
+  String notFiring(AlertReference selector) throws InterruptedException {
+    if (!newer(selector).isEmpty()) {
+      return "The incident of this message has ended, and a new one is firing. It was left"
+          + " alone.";
     }
+    return scope
+        .map(own -> "No alert of this message is firing in the scope " + own + ".")
+        .orElse("The alerts of this message are no longer firing.");
+  }
 
-    MessageActions within(Optional<Scope> other) {
-        return new MessageActions(alerting, acks, routes, other);
+  record Request(AlertReference alerts, String author, String comment, Duration duration) {}
+
+  /// @param summary such as `2 alerts silenced`
+  record Result(String summary, Instant until) {}
+
+  /// The action is not possible. The message is for the user.
+  static final class RejectedException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    RejectedException(String message) {
+      super(message);
     }
+  }
 
-    /// For the user, if no alert is left to act on.
-    String notFiring(AlertReference selector) throws InterruptedException {
-        if (!newer(selector).isEmpty()) {
-            return "The incident of this message has ended, and a new one is firing. It was left"
-                    + " alone.";
-        }
-        return scope.map(own -> "No alert of this message is firing in the scope " + own + ".")
-                .orElse("The alerts of this message are no longer firing.");
+  /// The selected alerts that still fire.
+  List<Labels> firing(AlertReference selector) throws InterruptedException {
+    return matching(selector)
+        .filter(view -> selector.coversStart(view.alert().startsAt()))
+        .map(view -> view.alert().labels())
+        .sorted()
+        .toList();
+  }
+
+  /// The matching alerts that have started since the message.
+  List<Labels> newer(AlertReference selector) throws InterruptedException {
+    return matching(selector)
+        .map(Alerting.AlertView::alert)
+        .filter(alert -> !selector.coversStart(alert.startsAt()))
+        .map(Alert::labels)
+        .sorted()
+        .toList();
+  }
+
+  /// What colleagues have done about the matching alerts, by alert.
+  Map<Fingerprint, String> handling(AlertReference selector) throws InterruptedException {
+    var notes = new HashMap<Fingerprint, String>();
+    matching(selector)
+        .filter(view -> !view.status().silencedBy().isEmpty())
+        .forEach(view -> notes.put(view.alert().fingerprint(), "It is silenced already."));
+    RequestScope.within(scope, () -> AckResult.byAlert(acks))
+        .forEach((alert, held) ->
+            notes.merge(
+                alert, AckResult.holder(held), (silenced, holder) -> silenced + " " + holder));
+    return notes;
+  }
+
+  private Stream<Alerting.AlertView> matching(AlertReference selector) throws InterruptedException {
+    Route root = RequestScope.within(Optional.empty(), routes::get);
+    return find(labels -> selector.matches(labels, root));
+  }
+
+  private Stream<Alerting.AlertView> find(Predicate<Labels> wanted) throws InterruptedException {
+    return RequestScope.within(scope, () -> alerting.alerts(AlertFilter.of(wanted)).rest())
+        .stream();
+  }
+
+  Result acknowledge(Request request) throws RejectedException, InterruptedException {
+    var ack = new AckService.Word(request.author(), request.comment(), request.duration());
+    List<Fingerprint> alerts = firing(request.alerts()).stream().map(Labels::fingerprint).toList();
+    AckResult result = RequestScope.within(scope, () -> AckResult.of(acks, alerts, ack));
+    if (result.isEmpty()) {
+      throw new RejectedException(notFiring(request.alerts()));
     }
-
-    record Request(AlertReference alerts, String author, String comment, Duration duration) {}
-
-    /// @param summary such as `2 alerts silenced`
-    record Result(String summary, Instant until) {}
-
-    /// The action is not possible. The message is for the user.
-    static final class RejectedException extends Exception {
-        private static final long serialVersionUID = 1L;
-
-        RejectedException(String message) {
-            super(message);
-        }
+    if (result.added().isEmpty()) {
+      throw new RejectedException(result.sentence());
     }
+    return new Result(
+        count(result.added().size()) + " acknowledged", result.added().getFirst().by().until());
+  }
 
-    /// The selected alerts that still fire.
-    List<Labels> firing(AlertReference selector) throws InterruptedException {
-        return matching(selector)
-                .filter(view -> selector.coversStart(view.alert().startsAt()))
+  Result silence(Request request) throws RejectedException, InterruptedException {
+    List<Labels> alerts = firing(request.alerts());
+    if (alerts.isEmpty()) {
+      throw new RejectedException(notFiring(request.alerts()));
+    }
+    List<List<Matcher>> plan = plan(alerts);
+    List<Alerting.SilenceView> recent =
+        RequestScope.within(scope, alerting::silences).stream()
+            .filter(silence -> isRepeatedBy(silence, request))
+            .toList();
+    Instant now = alerting.now();
+    Instant until = now.plus(request.duration());
+    int stored = 0;
+    for (List<Matcher> matchers : plan) {
+      Optional<Alerting.SilenceView> existing =
+          recent.stream()
+              .filter(silence -> Set.copyOf(silence.matchers()).equals(Set.copyOf(matchers)))
+              .findFirst();
+      // The duration counts from the first request, which keeps it within a policy's maximum.
+      until = existing.map(Alerting.SilenceView::startsAt).orElse(now).plus(request.duration());
+      var silence =
+          new Alerting.PostedSilence(
+              existing.map(Alerting.SilenceView::id),
+              matchers,
+              existing.map(Alerting.SilenceView::startsAt),
+              until,
+              request.author(),
+              request.comment(),
+              Map.of());
+      if (RequestScope.within(scope, () -> alerting.putSilence(silence))
+          instanceof SilenceAnswer.Invalid(String reason)) {
+        throw new RejectedException(
+            (stored == 0
+                    ? "Nothing was silenced: "
+                    : "Only %d of %d silences were created: ".formatted(stored, plan.size()))
+                + reason);
+      }
+      stored++;
+    }
+    return new Result(count(alerts.size()) + " silenced", until);
+  }
+
+  private List<List<Matcher>> plan(List<Labels> alerts)
+      throws RejectedException, InterruptedException {
+    Set<String> names =
+        alerts.stream().map(alert -> alert.get(Labels.ALERT_NAME)).collect(Collectors.toSet());
+    return SilencePlan.cover(
+            alerts,
+            find(labels -> names.contains(labels.get(Labels.ALERT_NAME)))
                 .map(view -> view.alert().labels())
-                .sorted()
-                .toList();
-    }
+                .toList())
+        .orElseThrow(() ->
+            new RejectedException(
+                "These alerts need too many silences. Create a broader one in the" + " console."));
+  }
 
-    /// The matching alerts that have started since the message.
-    List<Labels> newer(AlertReference selector) throws InterruptedException {
-        return matching(selector)
-                .map(Alerting.AlertView::alert)
-                .filter(alert -> !selector.coversStart(alert.startsAt()))
-                .map(Alert::labels)
-                .sorted()
-                .toList();
-    }
+  private boolean isRepeatedBy(Alerting.SilenceView silence, Request request) {
+    Duration age = Duration.between(silence.startsAt(), alerting.now());
+    return silence.state().equals("active")
+        && silence.createdBy().equals(request.author())
+        && silence.comment().equals(request.comment())
+        && age.compareTo(REPEAT_WINDOW) < 0
+        && age.compareTo(request.duration()) < 0;
+  }
 
-    /// What colleagues have done about the matching alerts, by alert.
-    Map<Fingerprint, String> handling(AlertReference selector) throws InterruptedException {
-        var notes = new HashMap<Fingerprint, String>();
-        matching(selector)
-                .filter(view -> !view.status().silencedBy().isEmpty())
-                .forEach(view -> notes.put(view.alert().fingerprint(), "It is silenced already."));
-        RequestScope.within(scope, () -> AckResult.byAlert(acks))
-                .forEach((alert, held) ->
-                        notes.merge(
-                                alert,
-                                AckResult.holder(held),
-                                (silenced, holder) -> silenced + " " + holder));
-        return notes;
-    }
-
-    private Stream<Alerting.AlertView> matching(AlertReference selector)
-            throws InterruptedException {
-        Route root = RequestScope.within(Optional.empty(), routes::get);
-        return find(labels -> selector.matches(labels, root));
-    }
-
-    private Stream<Alerting.AlertView> find(Predicate<Labels> wanted) throws InterruptedException {
-        return RequestScope.within(scope, () -> alerting.alerts(AlertFilter.of(wanted)).rest())
-                .stream();
-    }
-
-    Result acknowledge(Request request) throws RejectedException, InterruptedException {
-        var ack = new AckService.Word(request.author(), request.comment(), request.duration());
-        List<Fingerprint> alerts =
-                firing(request.alerts()).stream().map(Labels::fingerprint).toList();
-        AckResult result = RequestScope.within(scope, () -> AckResult.of(acks, alerts, ack));
-        if (result.isEmpty()) {
-            throw new RejectedException(notFiring(request.alerts()));
-        }
-        if (result.added().isEmpty()) {
-            throw new RejectedException(result.sentence());
-        }
-        return new Result(
-                count(result.added().size()) + " acknowledged",
-                result.added().getFirst().by().until());
-    }
-
-    Result silence(Request request) throws RejectedException, InterruptedException {
-        List<Labels> alerts = firing(request.alerts());
-        if (alerts.isEmpty()) {
-            throw new RejectedException(notFiring(request.alerts()));
-        }
-        List<List<Matcher>> plan = plan(alerts);
-        List<Alerting.SilenceView> recent =
-                RequestScope.within(scope, alerting::silences).stream()
-                        .filter(silence -> isRepeatedBy(silence, request))
-                        .toList();
-        Instant now = alerting.now();
-        Instant until = now.plus(request.duration());
-        int stored = 0;
-        for (List<Matcher> matchers : plan) {
-            Optional<Alerting.SilenceView> existing =
-                    recent.stream()
-                            .filter(silence ->
-                                    Set.copyOf(silence.matchers()).equals(Set.copyOf(matchers)))
-                            .findFirst();
-            // The duration counts from the first request, which keeps it within a policy's maximum.
-            until =
-                    existing.map(Alerting.SilenceView::startsAt)
-                            .orElse(now)
-                            .plus(request.duration());
-            var silence =
-                    new Alerting.PostedSilence(
-                            existing.map(Alerting.SilenceView::id),
-                            matchers,
-                            existing.map(Alerting.SilenceView::startsAt),
-                            until,
-                            request.author(),
-                            request.comment(),
-                            Map.of());
-            if (RequestScope.within(scope, () -> alerting.putSilence(silence))
-                    instanceof SilenceAnswer.Invalid(String reason)) {
-                throw new RejectedException(
-                        (stored == 0
-                                        ? "Nothing was silenced: "
-                                        : "Only %d of %d silences were created: "
-                                                .formatted(stored, plan.size()))
-                                + reason);
-            }
-            stored++;
-        }
-        return new Result(count(alerts.size()) + " silenced", until);
-    }
-
-    private List<List<Matcher>> plan(List<Labels> alerts)
-            throws RejectedException, InterruptedException {
-        Set<String> names =
-                alerts.stream()
-                        .map(alert -> alert.get(Labels.ALERT_NAME))
-                        .collect(Collectors.toSet());
-        return SilencePlan.cover(
-                        alerts,
-                        find(labels -> names.contains(labels.get(Labels.ALERT_NAME)))
-                                .map(view -> view.alert().labels())
-                                .toList())
-                .orElseThrow(() ->
-                        new RejectedException(
-                                "These alerts need too many silences. Create a broader one in the"
-                                        + " console."));
-    }
-
-    private boolean isRepeatedBy(Alerting.SilenceView silence, Request request) {
-        Duration age = Duration.between(silence.startsAt(), alerting.now());
-        return silence.state().equals("active")
-                && silence.createdBy().equals(request.author())
-                && silence.comment().equals(request.comment())
-                && age.compareTo(REPEAT_WINDOW) < 0
-                && age.compareTo(request.duration()) < 0;
-    }
-
-    static String count(int alerts) {
-        return alerts == 1 ? "1 alert" : alerts + " alerts";
-    }
+  static String count(int alerts) {
+    return alerts == 1 ? "1 alert" : alerts + " alerts";
+  }
 }

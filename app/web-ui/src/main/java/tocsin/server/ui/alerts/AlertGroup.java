@@ -1,56 +1,55 @@
 package tocsin.server.ui.alerts;
 
-import tocsin.labels.Labels;
-
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import tocsin.labels.Labels;
 
 /// The listed alerts that share the grouping labels.
 final class AlertGroup {
-    static final Comparator<AlertGroup> URGENT_FIRST =
-            Comparator.comparing(AlertGroup::mostUrgent, ListedAlert.URGENT_FIRST)
-                    .thenComparing(AlertGroup::labels);
+  static final Comparator<AlertGroup> URGENT_FIRST =
+      Comparator.comparing(AlertGroup::mostUrgent, ListedAlert.URGENT_FIRST)
+          .thenComparing(AlertGroup::labels);
 
-    private final Labels labels;
-    private final List<ListedAlert> alerts = new ArrayList<>(1);
-    private final List<String> receivers = new ArrayList<>(1);
-    private ListedAlert mostUrgent;
+  private final Labels labels;
+  private final List<ListedAlert> alerts = new ArrayList<>(1);
+  private final List<String> receivers = new ArrayList<>(1);
+  private ListedAlert mostUrgent;
 
-    AlertGroup(Labels labels, ListedAlert first) {
-        this.labels = labels;
-        this.mostUrgent = first;
+  AlertGroup(Labels labels, ListedAlert first) {
+    this.labels = labels;
+    this.mostUrgent = first;
+  }
+
+  void add(ListedAlert alert, String receiver, boolean duplicate) {
+    if (!duplicate) {
+      alerts.add(alert);
     }
-
-    void add(ListedAlert alert, String receiver, boolean duplicate) {
-        if (!duplicate) {
-            alerts.add(alert);
-        }
-        if (!receivers.contains(receiver)) {
-            receivers.add(receiver);
-        }
-        if (ListedAlert.URGENCY.compare(alert, mostUrgent) < 0) {
-            mostUrgent = alert;
-        }
+    if (!receivers.contains(receiver)) {
+      receivers.add(receiver);
     }
-
-    String id() {
-        return labels.fingerprint().toString();
+    if (ListedAlert.URGENCY.compare(alert, mostUrgent) < 0) {
+      mostUrgent = alert;
     }
+  }
 
-    Labels labels() {
-        return labels;
-    }
+  String id() {
+    return labels.fingerprint().toString();
+  }
 
-    List<ListedAlert> alerts() {
-        return alerts;
-    }
+  Labels labels() {
+    return labels;
+  }
 
-    List<String> receivers() {
-        return receivers;
-    }
+  List<ListedAlert> alerts() {
+    return alerts;
+  }
 
-    ListedAlert mostUrgent() {
-        return mostUrgent;
-    }
+  List<String> receivers() {
+    return receivers;
+  }
+
+  ListedAlert mostUrgent() {
+    return mostUrgent;
+  }
 }

@@ -1,11 +1,5 @@
 package tocsin.server.ui.alerts;
 
-import tocsin.alert.Alert;
-import tocsin.alert.Severity;
-import tocsin.incident.Acknowledgement;
-import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -13,58 +7,63 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tocsin.alert.Alert;
+import tocsin.alert.Severity;
+import tocsin.incident.Acknowledgement;
+import tocsin.labels.Labels;
+import tocsin.server.api.alertmanager.Alerting.AlertView;
 
 /// An alert in one notification group, with what filtering and sorting need.
 ///
 /// @param index identifies the alert within its snapshot; the same in all its groups
 public record ListedAlert(
-        int index,
-        AlertView view,
-        DisplayState state,
-        Severity severity,
-        int severityRank,
-        Instant startsAt,
-        Optional<Acknowledgement> ack) {
-    /// Ignores acknowledgements, so that a row stays in place when it is acknowledged.
-    static final Comparator<ListedAlert> URGENCY =
-            Comparator.comparing((ListedAlert each) -> each.state().isSuppressed())
-                    .thenComparingInt(ListedAlert::severityRank)
-                    .thenComparing(ListedAlert::startsAt, Comparator.reverseOrder());
+    int index,
+    AlertView view,
+    DisplayState state,
+    Severity severity,
+    int severityRank,
+    Instant startsAt,
+    Optional<Acknowledgement> ack) {
+  /// Ignores acknowledgements, so that a row stays in place when it is acknowledged.
+  static final Comparator<ListedAlert> URGENCY =
+      Comparator.comparing((ListedAlert each) -> each.state().isSuppressed())
+          .thenComparingInt(ListedAlert::severityRank)
+          .thenComparing(ListedAlert::startsAt, Comparator.reverseOrder());
 
-    static final Comparator<ListedAlert> URGENT_FIRST = URGENCY.thenComparing(ListedAlert::labels);
+  static final Comparator<ListedAlert> URGENT_FIRST = URGENCY.thenComparing(ListedAlert::labels);
 
-    public Alert alert() {
-        return view.alert();
-    }
+  public Alert alert() {
+    return view.alert();
+  }
 
-    public Labels labels() {
-        return view.alert().labels();
-    }
+  public Labels labels() {
+    return view.alert().labels();
+  }
 
-    /// Whether it can still notify, and nobody has acknowledged it.
-    boolean awaitsAck() {
-        return ack.isEmpty() && !state.isSuppressed();
-    }
+  /// Whether it can still notify, and nobody has acknowledged it.
+  boolean awaitsAck() {
+    return ack.isEmpty() && !state.isSuppressed();
+  }
 
-    /// Keeps the first occurrence of each alert.
-    static List<ListedAlert> distinct(Stream<ListedAlert> alerts) {
-        var seen = new BitSet();
-        var distinct = new ArrayList<ListedAlert>();
-        alerts.forEachOrdered(alert -> {
-            if (!seen.get(alert.index())) {
-                seen.set(alert.index());
-                distinct.add(alert);
-            }
-        });
-        return distinct;
-    }
+  /// Keeps the first occurrence of each alert.
+  static List<ListedAlert> distinct(Stream<ListedAlert> alerts) {
+    var seen = new BitSet();
+    var distinct = new ArrayList<ListedAlert>();
+    alerts.forEachOrdered(alert -> {
+      if (!seen.get(alert.index())) {
+        seen.set(alert.index());
+        distinct.add(alert);
+      }
+    });
+    return distinct;
+  }
 
-    /// The labels that all the alerts share. The list must not be empty.
-    static Labels commonLabels(List<ListedAlert> alerts) {
-        Labels first = alerts.getFirst().labels();
-        return first.filter(name -> {
-            String value = first.get(name);
-            return alerts.stream().allMatch(each -> each.labels().get(name).equals(value));
-        });
-    }
+  /// The labels that all the alerts share. The list must not be empty.
+  static Labels commonLabels(List<ListedAlert> alerts) {
+    Labels first = alerts.getFirst().labels();
+    return first.filter(name -> {
+      String value = first.get(name);
+      return alerts.stream().allMatch(each -> each.labels().get(name).equals(value));
+    });
+  }
 }

@@ -1,12 +1,5 @@
 package tocsin.server.ui.alerts;
 
-import tocsin.alert.Severity;
-import tocsin.incident.Acknowledgement;
-import tocsin.labels.Fingerprint;
-import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,64 +8,70 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.alert.Severity;
+import tocsin.incident.Acknowledgement;
+import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
+import tocsin.server.api.alertmanager.Alerting.AlertView;
+import tocsin.server.api.alertmanager.Alerting.GroupView;
 
 /// All alerts at one time.
 ///
 /// @param alerts each alert once
 /// @param silenceNames the author and comment of each silence that mutes an alert, by ID
 public record Snapshot(
-        Instant at,
-        List<NotificationGroup> groups,
-        List<ListedAlert> alerts,
-        Map<Fingerprint, ListedAlert> byFingerprint,
-        Set<String> alertNames,
-        Map<String, String> silenceNames) {
-    /// A group as the routing tree forms it.
-    public record NotificationGroup(Labels labels, String receiver, List<ListedAlert> alerts) {}
+    Instant at,
+    List<NotificationGroup> groups,
+    List<ListedAlert> alerts,
+    Map<Fingerprint, ListedAlert> byFingerprint,
+    Set<String> alertNames,
+    Map<String, String> silenceNames) {
+  /// A group as the routing tree forms it.
+  public record NotificationGroup(Labels labels, String receiver, List<ListedAlert> alerts) {}
 
-    static Snapshot of(
-            Instant at,
-            List<GroupView> views,
-            Map<Fingerprint, Acknowledgement> acks,
-            Map<String, String> silenceNames) {
-        var groups = new ArrayList<NotificationGroup>();
-        var alerts = new ArrayList<ListedAlert>();
-        var byFingerprint = new HashMap<Fingerprint, ListedAlert>();
-        var names = new HashSet<String>();
-        for (GroupView group : views) {
-            var members = new ArrayList<ListedAlert>(group.alerts().size());
-            for (AlertView view : group.alerts()) {
-                Fingerprint fingerprint = view.alert().fingerprint();
-                ListedAlert known = byFingerprint.get(fingerprint);
-                var alert =
-                        new ListedAlert(
-                                known == null ? alerts.size() : known.index(),
-                                view,
-                                DisplayState.of(view.status()),
-                                Severity.of(view.alert().labels()),
-                                Severity.rank(view.alert().labels().get("severity")),
-                                view.alert().startsAt(),
-                                Optional.ofNullable(acks.get(fingerprint)));
-                members.add(alert);
-                if (known == null) {
-                    alerts.add(alert);
-                    byFingerprint.put(fingerprint, alert);
-                    names.add(view.alert().name());
-                }
-            }
-            groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
+  static Snapshot of(
+      Instant at,
+      List<GroupView> views,
+      Map<Fingerprint, Acknowledgement> acks,
+      Map<String, String> silenceNames) {
+    var groups = new ArrayList<NotificationGroup>();
+    var alerts = new ArrayList<ListedAlert>();
+    var byFingerprint = new HashMap<Fingerprint, ListedAlert>();
+    var names = new HashSet<String>();
+    for (GroupView group : views) {
+      var members = new ArrayList<ListedAlert>(group.alerts().size());
+      for (AlertView view : group.alerts()) {
+        Fingerprint fingerprint = view.alert().fingerprint();
+        ListedAlert known = byFingerprint.get(fingerprint);
+        var alert =
+            new ListedAlert(
+                known == null ? alerts.size() : known.index(),
+                view,
+                DisplayState.of(view.status()),
+                Severity.of(view.alert().labels()),
+                Severity.rank(view.alert().labels().get("severity")),
+                view.alert().startsAt(),
+                Optional.ofNullable(acks.get(fingerprint)));
+        members.add(alert);
+        if (known == null) {
+          alerts.add(alert);
+          byFingerprint.put(fingerprint, alert);
+          names.add(view.alert().name());
         }
-        return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames);
+      }
+      groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
     }
+    return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames);
+  }
 
-    /// Empty if the alert is not firing or the text is not a fingerprint.
-    public Optional<ListedAlert> find(String fingerprint) {
-        return parseFingerprint(fingerprint).map(byFingerprint::get);
-    }
+  /// Empty if the alert is not firing or the text is not a fingerprint.
+  public Optional<ListedAlert> find(String fingerprint) {
+    return parseFingerprint(fingerprint).map(byFingerprint::get);
+  }
 
-    static Optional<Fingerprint> parseFingerprint(String text) {
-        return Optional.of(text)
-                .filter(each -> each.matches("[0-9a-fA-F]{16}"))
-                .map(Fingerprint::parse);
-    }
+  static Optional<Fingerprint> parseFingerprint(String text) {
+    return Optional.of(text)
+        .filter(each -> each.matches("[0-9a-fA-F]{16}"))
+        .map(Fingerprint::parse);
+  }
 }

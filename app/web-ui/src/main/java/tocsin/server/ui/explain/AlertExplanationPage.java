@@ -7,7 +7,7 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.util.Optional;
 import tocsin.labels.Fingerprint;
 import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.ExplainReport;
@@ -17,54 +17,46 @@ import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
-import java.util.Optional;
-
 /// Explains one alert. The alert's own page embeds the live part.
 @Path("/alerts/{fingerprint}/why")
 @Scoped(Scoping.CONFINED)
 public final class AlertExplanationPage {
-    static final String TITLE = "Why was I (not) paged?";
+  static final String TITLE = "Why was I (not) paged?";
 
-    private final ExplainService service;
-    private final Rendering render;
+  private final ExplainService service;
+  private final Rendering render;
 
-    public AlertExplanationPage(ExplainService service, Rendering render) {
-        this.service = service;
-        this.render = render;
+  public AlertExplanationPage(ExplainService service, Rendering render) {
+    this.service = service;
+    this.render = render;
+  }
+
+  @GET
+  public Response page(
+      @PathParam("fingerprint") String text, @Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    if (!text.matches("[0-9a-fA-F]{16}")) {
+      return render.error(
+          404, "Alerts", "No such alert", "A fingerprint has 16 hexadecimal digits.", uri);
     }
+    ExplainReport report = service.explain(Fingerprint.parse(text), Optional.empty());
+    String verdict = report.isEmpty() ? report.verdict() : headline(report);
+    var page =
+        new Page(
+            "why",
+            TITLE,
+            "Alerts",
+            report.isEmpty() ? 0 : 5,
+            ReportView.of(report, verdict, service.source()));
+    return report.isEmpty()
+        ? render.answer(404, page, uri, headers)
+        : render.answer(page, uri, headers);
+  }
 
-    @GET
-    public Response page(
-            @PathParam("fingerprint") String text,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
-            throws InterruptedException {
-        if (!text.matches("[0-9a-fA-F]{16}")) {
-            return render.error(
-                    404,
-                    "Alerts",
-                    "No such alert",
-                    "A fingerprint has 16 hexadecimal digits.",
-                    uri);
-        }
-        ExplainReport report = service.explain(Fingerprint.parse(text), Optional.empty());
-        String verdict = report.isEmpty() ? report.verdict() : headline(report);
-        var page =
-                new Page(
-                        "why",
-                        TITLE,
-                        "Alerts",
-                        report.isEmpty() ? 0 : 5,
-                        ReportView.of(report, verdict, service.source()));
-        return report.isEmpty()
-                ? render.answer(404, page, uri, headers)
-                : render.answer(page, uri, headers);
-    }
-
-    /// Keeps what the alert's rule adds to its verdict.
-    private static String headline(ExplainReport report) {
-        AlertReport alert = report.alerts().getFirst();
-        String verdict = report.verdictOf(alert);
-        return verdict.equals(alert.verdict()) ? alert.headline() : verdict;
-    }
+  /// Keeps what the alert's rule adds to its verdict.
+  private static String headline(ExplainReport report) {
+    AlertReport alert = report.alerts().getFirst();
+    String verdict = report.verdictOf(alert);
+    return verdict.equals(alert.verdict()) ? alert.headline() : verdict;
+  }
 }

@@ -1,47 +1,46 @@
 package tocsin.server.ui.graph;
 
-import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSpec;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 
 /// Evaluates the console's queries. Evaluation blocks, and throws [IllegalArgumentException] or
 /// [tocsin.promql.eval.QueryException].
 public interface Queries {
-    /// The names of the storages, starting with the default.
-    List<String> storages();
+  /// The names of the storages, starting with the default.
+  List<String> storages();
 
-    /// The storage that a rule group reads.
-    String storageOf(RuleGroupSpec group);
+  /// The storage that a rule group reads.
+  String storageOf(RuleGroupSpec group);
 
-    /// The remote storage with the samples behind alerts whose rules run elsewhere. If there is
-    /// none, only the embedded store can have them.
-    default Optional<String> storageOfPostedAlerts() {
-        return Optional.empty();
-    }
+  /// The remote storage with the samples behind alerts whose rules run elsewhere. If there is none,
+  /// only the embedded store can have them.
+  default Optional<String> storageOfPostedAlerts() {
+    return Optional.empty();
+  }
 
-    /// The time that a LogsQL rule reads, such as `the last 1m`; empty for other rules.
-    default Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
-        return Optional.empty();
-    }
+  /// The time that a LogsQL rule reads, such as `the last 1m`; empty for other rules.
+  default Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
+    return Optional.empty();
+  }
 
-    /// The storage with this name, or the default if the name is empty.
-    ///
-    /// @throws IllegalArgumentException if there is none
-    Storage storage(String name);
+  /// The storage with this name, or the default if the name is empty.
+  ///
+  /// @throws IllegalArgumentException if there is none
+  Storage storage(String name);
 
-    /// The same as a rule with this expression sees it, if there is such a rule.
-    default Storage storageFor(String name, String expression) {
-        return storage(name);
-    }
+  /// The same as a rule with this expression sees it, if there is such a rule.
+  default Storage storageFor(String name, String expression) {
+    return storage(name);
+  }
 
-    /// Evaluates queries on one storage.
-    interface Storage {
-        QueryResult instant(String query, Instant at);
+  /// Evaluates queries on one storage.
+  interface Storage {
+    QueryResult instant(String query, Instant at);
 
-        QueryResult range(String query, Instant start, Instant end, Duration step);
-    }
+    QueryResult range(String query, Instant start, Instant end, Duration step);
+  }
 }

@@ -7,7 +7,6 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Request;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Rendering;
@@ -16,33 +15,33 @@ import tocsin.server.ui.page.Rendering;
 @Path("/manual")
 @Scoped(Scoping.SHARED)
 public final class ManualPages {
-    private final Rendering render;
+  private final Rendering render;
 
-    public ManualPages(Rendering render) {
-        this.render = render;
-    }
+  public ManualPages(Rendering render) {
+    this.render = render;
+  }
 
-    /// The links of the page are relative, so its address needs the final slash.
-    @GET
-    public Response contents(@Context UriInfo uri, @Context Request request) {
-        return uri.getPath().endsWith("/")
-                ? file("index.html", uri, request)
-                : Rendering.redirect(uri, "manual/");
-    }
+  /// The links of the page are relative, so its address needs the final slash.
+  @GET
+  public Response contents(@Context UriInfo uri, @Context Request request) {
+    return uri.getPath().endsWith("/")
+        ? file("index.html", uri, request)
+        : Rendering.redirect(uri, "manual/");
+  }
 
-    @GET
-    @Path("{file: .+}")
-    public Response file(
-            @PathParam("file") String file, @Context UriInfo uri, @Context Request request) {
-        return ManualFiles.read(file)
-                .map(content -> Rendering.file(content.bytes(), content.mediaType(), request))
-                .orElseGet(() ->
-                        render.error(
-                                404,
-                                "Manual",
-                                "No such page",
-                                "The manual of this version has no page at this address. Open the"
-                                        + " manual from the footer, and search for the subject.",
-                                uri));
-    }
+  @GET
+  @Path("{file: .+}")
+  public Response file(
+      @PathParam("file") String file, @Context UriInfo uri, @Context Request request) {
+    return ManualFiles.read(file)
+        .map(content -> Rendering.file(content.bytes(), content.mediaType(), request))
+        .orElseGet(() ->
+            render.error(
+                404,
+                "Manual",
+                "No such page",
+                "The manual of this version has no page at this address. Open the"
+                    + " manual from the footer, and search for the subject.",
+                uri));
+  }
 }

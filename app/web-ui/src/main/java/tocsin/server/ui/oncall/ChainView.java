@@ -1,58 +1,53 @@
 package tocsin.server.ui.oncall;
 
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
 import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Link;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-
 /// Whom a receiver would page now, step by step.
 record ChainView(String name, List<Step> steps) {
-    record Step(StepsResponse.Step line) {
-        String href() {
-            return link(line.receiver());
-        }
-
-        boolean immediate() {
-            return line.after().equals("0s");
-        }
-
-        String types() {
-            return String.join(", ", line.integrations());
-        }
-    }
-
-    /// The chains that the caller may see.
-    ///
-    /// @param schedule selects those that page it
-    static List<ChainView> of(
-            OutboxService outbox, Optional<String> schedule, Instant now, int limit) {
-        ReceiverGraph reach = outbox.reach();
-        return outbox.receiverNames().stream()
-                .filter(name -> !reach.steps(name).isEmpty())
-                .filter(name ->
-                        schedule.isEmpty()
-                                || reach.of(name, now).schedules().contains(schedule.get()))
-                .map(name ->
-                        new ChainView(
-                                name,
-                                ReceiverSteps.of(outbox, name, now).stream()
-                                        .map(Step::new)
-                                        .toList()))
-                .filter(chain -> !chain.steps().isEmpty())
-                .limit(limit)
-                .toList();
-    }
-
+  record Step(StepsResponse.Step line) {
     String href() {
-        return link(name);
+      return link(line.receiver());
     }
 
-    private static String link(String receiver) {
-        return Link.to("receiver").with("name", receiver).toString();
+    boolean immediate() {
+      return line.after().equals("0s");
     }
+
+    String types() {
+      return String.join(", ", line.integrations());
+    }
+  }
+
+  /// The chains that the caller may see.
+  ///
+  /// @param schedule selects those that page it
+  static List<ChainView> of(
+      OutboxService outbox, Optional<String> schedule, Instant now, int limit) {
+    ReceiverGraph reach = outbox.reach();
+    return outbox.receiverNames().stream()
+        .filter(name -> !reach.steps(name).isEmpty())
+        .filter(
+            name -> schedule.isEmpty() || reach.of(name, now).schedules().contains(schedule.get()))
+        .map(name ->
+            new ChainView(
+                name, ReceiverSteps.of(outbox, name, now).stream().map(Step::new).toList()))
+        .filter(chain -> !chain.steps().isEmpty())
+        .limit(limit)
+        .toList();
+  }
+
+  String href() {
+    return link(name);
+  }
+
+  private static String link(String receiver) {
+    return Link.to("receiver").with("name", receiver).toString();
+  }
 }

@@ -1,5 +1,10 @@
 package tocsin.server.ui.oncall;
 
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import tocsin.labels.Matcher;
 import tocsin.oncall.Heartbeat;
 import tocsin.oncall.Heartbeats.State;
@@ -8,35 +13,29 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
 
-import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-
 /// A heartbeat as the page shows it.
 ///
 /// @param href its explanation
 record HeartbeatRow(String name, String href, String state, Optional<Ago> lastPing, Ago due) {
-    /// Those that the caller may see, with the missing ones first.
-    static List<HeartbeatRow> of(List<Status> all, Instant now, int limit) {
-        return all.stream()
-                .filter(each -> each.heartbeat().isVisibleTo(RequestScope.current()))
-                .sorted(Comparator.comparing(each -> each.state() != State.MISSING))
-                .limit(limit)
-                .map(each -> of(each, now))
-                .toList();
-    }
+  /// Those that the caller may see, with the missing ones first.
+  static List<HeartbeatRow> of(List<Status> all, Instant now, int limit) {
+    return all.stream()
+        .filter(each -> each.heartbeat().isVisibleTo(RequestScope.current()))
+        .sorted(Comparator.comparing(each -> each.state() != State.MISSING))
+        .limit(limit)
+        .map(each -> of(each, now))
+        .toList();
+  }
 
-    private static HeartbeatRow of(Status status, Instant now) {
-        String name = status.heartbeat().name();
-        return new HeartbeatRow(
-                name,
-                Link.to("explain")
-                        .with("filter", Matcher.equal(Heartbeat.LABEL, name).toString())
-                        .toString(),
-                status.state().name().toLowerCase(Locale.ROOT),
-                status.lastPingAt().map(at -> Ago.of(at, now)),
-                Ago.of(status.dueAt(), now));
-    }
+  private static HeartbeatRow of(Status status, Instant now) {
+    String name = status.heartbeat().name();
+    return new HeartbeatRow(
+        name,
+        Link.to("explain")
+            .with("filter", Matcher.equal(Heartbeat.LABEL, name).toString())
+            .toString(),
+        status.state().name().toLowerCase(Locale.ROOT),
+        status.lastPingAt().map(at -> Ago.of(at, now)),
+        Ago.of(status.dueAt(), now));
+  }
 }

@@ -12,9 +12,22 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.loop.EventLoop;
 import tocsin.oncall.Calendars;
 import tocsin.oncall.Heartbeats;
@@ -36,292 +49,256 @@ import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// `/on-call`: the schedules, one person's shifts, the heartbeats and the steps of receivers. One
 /// schedule alone has more weeks, and its overrides.
 @Path("/on-call")
 @Scoped(Scoping.CONFINED)
 public final class OnCallPage {
-    private static final String SECTION = "On call";
-    private static final int SCHEDULES_PER_PAGE = 10;
-    private static final int WEEKS_OF_ONE = 4;
-    private static final int WEEKS_OF_SEVERAL = 2;
-    private static final int MAX_ITEMS = 50;
+  private static final String SECTION = "On call";
+  private static final int SCHEDULES_PER_PAGE = 10;
+  private static final int WEEKS_OF_ONE = 4;
+  private static final int WEEKS_OF_SEVERAL = 2;
+  private static final int MAX_ITEMS = 50;
 
-    private final Ports ports;
-    private final OutboxService outbox;
-    private final Rendering render;
+  private final Ports ports;
+  private final OutboxService outbox;
+  private final Rendering render;
 
-    /// What the page reads and changes.
-    ///
-    /// @param loop that of the rosters, calendars and heartbeats
-    public record Ports(
-            Rosters rosters, Calendars calendars, Heartbeats heartbeats, EventLoop loop) {
-        /// Whether the menu should offer the page.
-        public boolean isConfigured() {
-            return !rosters.isEmpty() || !heartbeats.isEmpty();
+  /// What the page reads and changes.
+  ///
+  /// @param loop that of the rosters, calendars and heartbeats
+  public record Ports(Rosters rosters, Calendars calendars, Heartbeats heartbeats, EventLoop loop) {
+    /// Whether the menu should offer the page.
+    public boolean isConfigured() {
+      return !rosters.isEmpty() || !heartbeats.isEmpty();
+    }
+
+    /// The schedules in the scope of the request.
+    List<Roster> visible() {
+      return rosters.all().stream()
+          .filter(each -> each.schedule().isVisibleTo(RequestScope.current()))
+          .toList();
+    }
+  }
+
+  record OverrideRow(String id, String effect, Ago from, Ago to, String note) {}
+
+  record Details(List<OverrideRow> overrides, Set<String> people, Map<String, String> input) {
+    boolean isOpen() {
+      return input.values().stream().anyMatch(value -> !value.isEmpty());
+    }
+  }
+
+  /// The start of a list that is not empty.
+  record Excerpt<T>(List<T> items, boolean more) {
+    static <T> Optional<Excerpt<T>> of(List<T> all) {
+      return all.isEmpty()
+          ? Optional.empty()
+          : Optional.of(
+              new Excerpt<>(all.stream().limit(MAX_ITEMS).toList(), all.size() > MAX_ITEMS));
+    }
+  }
+
+  /// @param narrowed whether the request names a schedule
+  record Model(
+      List<ScheduleView> schedules,
+      Paging paging,
+      String what,
+      boolean narrowed,
+      @Nullable Details details,
+      @Nullable PersonalShifts personal,
+      Optional<Excerpt<HeartbeatRow>> heartbeats,
+      Optional<Excerpt<ChainView>> chains,
+      String error) {}
+
+  public OnCallPage(Ports ports, OutboxService outbox, Rendering render) {
+    this.ports = ports;
+    this.outbox = outbox;
+    this.render = render;
+  }
+
+  @GET
+  public Response show(
+      @QueryParam("schedule") @DefaultValue("") String name,
+      @Context UriInfo uri,
+      @Context HttpHeaders headers)
+      throws InterruptedException {
+    Optional<Roster> shown = find(name);
+    return shown.isEmpty() && !name.isEmpty()
+        ? unknown(name, uri, headers)
+        : render.answer(page(shown, Fields.of(uri), handOver(Fields.of(uri)), ""), uri, headers);
+  }
+
+  /// Creates an override, or ends the one that `delete` names.
+  @POST
+  @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+  public Response change(
+      MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    var fields = new Fields(body);
+    Optional<Roster> roster = find(fields.get("schedule"));
+    if (roster.isEmpty()) {
+      return unknown(fields.get("schedule"), uri, headers);
+    }
+    Schedule schedule = roster.get().schedule();
+    String notice;
+    try {
+      if (body.containsKey("delete")) {
+        notice =
+            roster.get().overrides().stream()
+                .filter(each -> each.id().equals(fields.get("delete")))
+                .findFirst()
+                .map(each -> "Ended the override: " + effect(each.add(), each.remove()) + ".")
+                .orElse("That override has ended already.");
+        LoopCalls.await(ports.loop(), () -> ports.rosters().delete(schedule, fields.get("delete")));
+      } else {
+        var request =
+            new Rosters.Request(
+                fields.all("add").stream().findFirst(),
+                fields.all("remove").stream().findFirst(),
+                fields.get("startsAt").isEmpty()
+                    ? ports.loop().now()
+                    : time(fields.get("startsAt"), schedule),
+                time(fields.get("endsAt"), schedule),
+                fields.get("comment"),
+                fields.author());
+        LoopCalls.await(ports.loop(), () -> ports.rosters().add(schedule, request));
+        notice =
+            "Saved the override: %s from %s to %s."
+                .formatted(
+                    effect(request.add(), request.remove()),
+                    Phrases.time(request.startsAt()),
+                    Phrases.time(request.endsAt()));
+        if (request
+            .remove()
+            .filter(person ->
+                roster
+                    .get()
+                    .first(
+                        request.startsAt(),
+                        Duration.between(request.startsAt(), request.endsAt()),
+                        people -> people.contains(person))
+                    .isEmpty())
+            .isPresent()) {
+          notice +=
+              "\nIt changes nothing, because %s has no shift in that time."
+                  .formatted(request.remove().get());
         }
-
-        /// The schedules in the scope of the request.
-        List<Roster> visible() {
-            return rosters.all().stream()
-                    .filter(each -> each.schedule().isVisibleTo(RequestScope.current()))
-                    .toList();
-        }
+      }
+    } catch (IllegalArgumentException e) {
+      Map<String, String> input =
+          Stream.of("add", "remove", "startsAt", "endsAt", "comment")
+              .collect(Collectors.toMap(key -> key, fields::get));
+      return render.answer(
+          422, page(roster, fields, input, "Not saved: " + e.getMessage()), uri, headers);
     }
+    return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
+  }
 
-    record OverrideRow(String id, String effect, Ago from, Ago to, String note) {}
+  /// The start of an override that a shift's link fills in.
+  private static Map<String, String> handOver(Fields query) {
+    return Map.of(
+        "remove",
+        query.get("remove"),
+        "startsAt",
+        query.get("startsAt"),
+        "endsAt",
+        query.get("endsAt"));
+  }
 
-    record Details(List<OverrideRow> overrides, Set<String> people, Map<String, String> input) {
-        boolean isOpen() {
-            return input.values().stream().anyMatch(value -> !value.isEmpty());
-        }
+  /// A time without an offset is in the schedule's location.
+  private static Instant time(String text, Schedule schedule) {
+    String problem = "expected a time such as 2027-03-22T09:00Z";
+    if (!text.matches("\\d{4}-.*")) {
+      throw new IllegalArgumentException(problem);
     }
-
-    /// The start of a list that is not empty.
-    record Excerpt<T>(List<T> items, boolean more) {
-        static <T> Optional<Excerpt<T>> of(List<T> all) {
-            return all.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            new Excerpt<>(
-                                    all.stream().limit(MAX_ITEMS).toList(),
-                                    all.size() > MAX_ITEMS));
-        }
+    try {
+      return text.matches(".*T.*[Z+-].*")
+          ? OffsetDateTime.parse(text).toInstant()
+          : LocalDateTime.parse(text).atZone(schedule.location()).toInstant();
+    } catch (DateTimeParseException e) {
+      throw new IllegalArgumentException(problem, e);
     }
+  }
 
-    /// @param narrowed whether the request names a schedule
-    record Model(
-            List<ScheduleView> schedules,
-            Paging paging,
-            String what,
-            boolean narrowed,
-            @Nullable Details details,
-            @Nullable PersonalShifts personal,
-            Optional<Excerpt<HeartbeatRow>> heartbeats,
-            Optional<Excerpt<ChainView>> chains,
-            String error) {}
+  private Optional<Roster> find(String name) {
+    return ports
+        .rosters()
+        .get(name)
+        .filter(each -> each.schedule().isVisibleTo(RequestScope.current()));
+  }
 
-    public OnCallPage(Ports ports, OutboxService outbox, Rendering render) {
-        this.ports = ports;
-        this.outbox = outbox;
-        this.render = render;
+  private Response unknown(String name, UriInfo uri, HttpHeaders headers) {
+    return render.error(
+        404, SECTION, "No such schedule", Phrases.missing("schedule " + name), uri, headers);
+  }
+
+  private Page page(Optional<Roster> only, Fields query, Map<String, String> input, String error)
+      throws InterruptedException {
+    Instant now = ports.loop().now();
+    String login = Caller.current().name();
+    String person = query.get("person");
+    List<Roster> rosters = only.map(List::of).orElseGet(ports::visible);
+    Paging.Cut<Roster> cut =
+        Paging.cut(
+            rosters,
+            Paging.page(query.get("page")),
+            SCHEDULES_PER_PAGE,
+            page -> Link.to("on-call").with("person", person).with("page", Integer.toString(page)));
+    boolean single = rosters.size() == 1;
+    var views = new ArrayList<ScheduleView>();
+    for (Roster each : cut.items()) {
+      views.add(
+          ScheduleView.of(
+              each,
+              onLoop(() -> ports.calendars().problems(each)),
+              login,
+              now,
+              single ? WEEKS_OF_ONE : WEEKS_OF_SEVERAL));
     }
+    List<Heartbeats.Status> heartbeats =
+        only.isPresent() ? List.of() : onLoop(ports.heartbeats()::list);
+    var model =
+        new Model(
+            views,
+            cut.paging(),
+            "schedules",
+            only.isPresent(),
+            single ? details(rosters.getFirst(), input, now) : null,
+            only.isPresent() || rosters.isEmpty()
+                ? null
+                : PersonalShifts.of(rosters, person, login, now),
+            Excerpt.of(HeartbeatRow.of(heartbeats, now, MAX_ITEMS + 1)),
+            Excerpt.of(
+                ChainView.of(outbox, only.map(each -> each.schedule().name()), now, MAX_ITEMS + 1)),
+            error);
+    return new Page("on-call", SECTION, SECTION, 10, model);
+  }
 
-    @GET
-    public Response show(
-            @QueryParam("schedule") @DefaultValue("") String name,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
-            throws InterruptedException {
-        Optional<Roster> shown = find(name);
-        return shown.isEmpty() && !name.isEmpty()
-                ? unknown(name, uri, headers)
-                : render.answer(
-                        page(shown, Fields.of(uri), handOver(Fields.of(uri)), ""), uri, headers);
-    }
+  private <T> T onLoop(Supplier<T> read) throws InterruptedException {
+    return LoopCalls.await(ports.loop(), () -> CompletableFuture.completedFuture(read.get()));
+  }
 
-    /// Creates an override, or ends the one that `delete` names.
-    @POST
-    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    public Response change(
-            MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
-            throws InterruptedException {
-        var fields = new Fields(body);
-        Optional<Roster> roster = find(fields.get("schedule"));
-        if (roster.isEmpty()) {
-            return unknown(fields.get("schedule"), uri, headers);
-        }
-        Schedule schedule = roster.get().schedule();
-        String notice;
-        try {
-            if (body.containsKey("delete")) {
-                notice =
-                        roster.get().overrides().stream()
-                                .filter(each -> each.id().equals(fields.get("delete")))
-                                .findFirst()
-                                .map(each ->
-                                        "Ended the override: "
-                                                + effect(each.add(), each.remove())
-                                                + ".")
-                                .orElse("That override has ended already.");
-                LoopCalls.await(
-                        ports.loop(), () -> ports.rosters().delete(schedule, fields.get("delete")));
-            } else {
-                var request =
-                        new Rosters.Request(
-                                fields.all("add").stream().findFirst(),
-                                fields.all("remove").stream().findFirst(),
-                                fields.get("startsAt").isEmpty()
-                                        ? ports.loop().now()
-                                        : time(fields.get("startsAt"), schedule),
-                                time(fields.get("endsAt"), schedule),
-                                fields.get("comment"),
-                                fields.author());
-                LoopCalls.await(ports.loop(), () -> ports.rosters().add(schedule, request));
-                notice =
-                        "Saved the override: %s from %s to %s."
-                                .formatted(
-                                        effect(request.add(), request.remove()),
-                                        Phrases.time(request.startsAt()),
-                                        Phrases.time(request.endsAt()));
-                if (request.remove()
-                        .filter(person ->
-                                roster.get()
-                                        .first(
-                                                request.startsAt(),
-                                                Duration.between(
-                                                        request.startsAt(), request.endsAt()),
-                                                people -> people.contains(person))
-                                        .isEmpty())
-                        .isPresent()) {
-                    notice +=
-                            "\nIt changes nothing, because %s has no shift in that time."
-                                    .formatted(request.remove().get());
-                }
-            }
-        } catch (IllegalArgumentException e) {
-            Map<String, String> input =
-                    Stream.of("add", "remove", "startsAt", "endsAt", "comment")
-                            .collect(Collectors.toMap(key -> key, fields::get));
-            return render.answer(
-                    422, page(roster, fields, input, "Not saved: " + e.getMessage()), uri, headers);
-        }
-        return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
-    }
+  private static Details details(Roster roster, Map<String, String> input, Instant now) {
+    return new Details(
+        roster.overrides().stream()
+            .filter(each -> each.isCurrent(now))
+            .map(each ->
+                new OverrideRow(
+                    each.id(),
+                    effect(each.add(), each.remove()),
+                    Ago.of(each.startsAt(), now),
+                    Ago.of(each.endsAt(), now),
+                    each.comment()
+                        + (each.createdBy().isEmpty() ? "" : " (by " + each.createdBy() + ")")))
+            .toList(),
+        new TreeSet<>(roster.schedule().people().keySet()),
+        input);
+  }
 
-    /// The start of an override that a shift's link fills in.
-    private static Map<String, String> handOver(Fields query) {
-        return Map.of(
-                "remove",
-                query.get("remove"),
-                "startsAt",
-                query.get("startsAt"),
-                "endsAt",
-                query.get("endsAt"));
-    }
-
-    /// A time without an offset is in the schedule's location.
-    private static Instant time(String text, Schedule schedule) {
-        String problem = "expected a time such as 2027-03-22T09:00Z";
-        if (!text.matches("\\d{4}-.*")) {
-            throw new IllegalArgumentException(problem);
-        }
-        try {
-            return text.matches(".*T.*[Z+-].*")
-                    ? OffsetDateTime.parse(text).toInstant()
-                    : LocalDateTime.parse(text).atZone(schedule.location()).toInstant();
-        } catch (DateTimeParseException e) {
-            throw new IllegalArgumentException(problem, e);
-        }
-    }
-
-    private Optional<Roster> find(String name) {
-        return ports.rosters()
-                .get(name)
-                .filter(each -> each.schedule().isVisibleTo(RequestScope.current()));
-    }
-
-    private Response unknown(String name, UriInfo uri, HttpHeaders headers) {
-        return render.error(
-                404,
-                SECTION,
-                "No such schedule",
-                Phrases.missing("schedule " + name),
-                uri,
-                headers);
-    }
-
-    private Page page(Optional<Roster> only, Fields query, Map<String, String> input, String error)
-            throws InterruptedException {
-        Instant now = ports.loop().now();
-        String login = Caller.current().name();
-        String person = query.get("person");
-        List<Roster> rosters = only.map(List::of).orElseGet(ports::visible);
-        Paging.Cut<Roster> cut =
-                Paging.cut(
-                        rosters,
-                        Paging.page(query.get("page")),
-                        SCHEDULES_PER_PAGE,
-                        page ->
-                                Link.to("on-call")
-                                        .with("person", person)
-                                        .with("page", Integer.toString(page)));
-        boolean single = rosters.size() == 1;
-        var views = new ArrayList<ScheduleView>();
-        for (Roster each : cut.items()) {
-            views.add(
-                    ScheduleView.of(
-                            each,
-                            onLoop(() -> ports.calendars().problems(each)),
-                            login,
-                            now,
-                            single ? WEEKS_OF_ONE : WEEKS_OF_SEVERAL));
-        }
-        List<Heartbeats.Status> heartbeats =
-                only.isPresent() ? List.of() : onLoop(ports.heartbeats()::list);
-        var model =
-                new Model(
-                        views,
-                        cut.paging(),
-                        "schedules",
-                        only.isPresent(),
-                        single ? details(rosters.getFirst(), input, now) : null,
-                        only.isPresent() || rosters.isEmpty()
-                                ? null
-                                : PersonalShifts.of(rosters, person, login, now),
-                        Excerpt.of(HeartbeatRow.of(heartbeats, now, MAX_ITEMS + 1)),
-                        Excerpt.of(
-                                ChainView.of(
-                                        outbox,
-                                        only.map(each -> each.schedule().name()),
-                                        now,
-                                        MAX_ITEMS + 1)),
-                        error);
-        return new Page("on-call", SECTION, SECTION, 10, model);
-    }
-
-    private <T> T onLoop(Supplier<T> read) throws InterruptedException {
-        return LoopCalls.await(ports.loop(), () -> CompletableFuture.completedFuture(read.get()));
-    }
-
-    private static Details details(Roster roster, Map<String, String> input, Instant now) {
-        return new Details(
-                roster.overrides().stream()
-                        .filter(each -> each.isCurrent(now))
-                        .map(each ->
-                                new OverrideRow(
-                                        each.id(),
-                                        effect(each.add(), each.remove()),
-                                        Ago.of(each.startsAt(), now),
-                                        Ago.of(each.endsAt(), now),
-                                        each.comment()
-                                                + (each.createdBy().isEmpty()
-                                                        ? ""
-                                                        : " (by " + each.createdBy() + ")")))
-                        .toList(),
-                new TreeSet<>(roster.schedule().people().keySet()),
-                input);
-    }
-
-    private static String effect(Optional<String> add, Optional<String> remove) {
-        return add.map(added ->
-                        added + remove.map(removed -> " replaces " + removed).orElse(" is added"))
-                .orElseGet(() -> remove.orElse("") + " is removed");
-    }
+  private static String effect(Optional<String> add, Optional<String> remove) {
+    return add.map(
+            added -> added + remove.map(removed -> " replaces " + removed).orElse(" is added"))
+        .orElseGet(() -> remove.orElse("") + " is removed");
+  }
 }

@@ -1,10 +1,5 @@
 package tocsin.server.ui.oncall;
 
-import tocsin.oncall.Person;
-import tocsin.oncall.Roster;
-import tocsin.server.ui.oncall.ShiftTimeline.Span;
-import tocsin.server.ui.page.Choice;
-
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +7,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import tocsin.oncall.Person;
+import tocsin.oncall.Roster;
+import tocsin.server.ui.oncall.ShiftTimeline.Span;
+import tocsin.server.ui.page.Choice;
 
 /// One person's next shifts in all schedules.
 ///
@@ -19,67 +18,64 @@ import java.util.TreeSet;
 /// @param other whether the login is another person's
 /// @param more whether later shifts are left out
 record PersonalShifts(
-        String person, boolean other, List<Choice> choices, List<Row> shifts, boolean more) {
-    private static final Duration PERIOD = Duration.ofDays(91);
-    private static final int MAX_SHIFTS = 6;
+    String person, boolean other, List<Choice> choices, List<Row> shifts, boolean more) {
+  private static final Duration PERIOD = Duration.ofDays(91);
+  private static final int MAX_SHIFTS = 6;
 
-    record Row(String schedule, String link, Span span) {}
+  record Row(String schedule, String link, Span span) {}
 
-    /// Finds the shifts.
-    ///
-    /// @param chosen a name or alias; empty for that of the login
-    static PersonalShifts of(List<Roster> rosters, String chosen, String login, Instant now) {
-        String wanted = chosen.isEmpty() ? login : chosen;
-        var names = new TreeSet<String>();
-        var rows = new ArrayList<Row>();
-        for (Roster roster : rosters) {
-            names.addAll(roster.schedule().people().keySet());
-            nameIn(List.of(roster), wanted)
-                    .filter(roster.participants()::contains)
-                    .ifPresent(name -> rows.addAll(shifts(roster, name, now)));
-        }
-        rows.sort(Comparator.comparing(row -> row.span().from().iso()));
-        String person = nameIn(rosters, wanted).orElse("");
-        return new PersonalShifts(
-                person,
-                !person.isEmpty()
-                        && !login.isEmpty()
-                        && !nameIn(rosters, login).equals(Optional.of(person)),
-                names.stream().map(name -> new Choice(name, name.equals(person))).toList(),
-                rows.stream().limit(MAX_SHIFTS).toList(),
-                rows.size() > MAX_SHIFTS);
+  /// Finds the shifts.
+  ///
+  /// @param chosen a name or alias; empty for that of the login
+  static PersonalShifts of(List<Roster> rosters, String chosen, String login, Instant now) {
+    String wanted = chosen.isEmpty() ? login : chosen;
+    var names = new TreeSet<String>();
+    var rows = new ArrayList<Row>();
+    for (Roster roster : rosters) {
+      names.addAll(roster.schedule().people().keySet());
+      nameIn(List.of(roster), wanted)
+          .filter(roster.participants()::contains)
+          .ifPresent(name -> rows.addAll(shifts(roster, name, now)));
     }
+    rows.sort(Comparator.comparing(row -> row.span().from().iso()));
+    String person = nameIn(rosters, wanted).orElse("");
+    return new PersonalShifts(
+        person,
+        !person.isEmpty()
+            && !login.isEmpty()
+            && !nameIn(rosters, login).equals(Optional.of(person)),
+        names.stream().map(name -> new Choice(name, name.equals(person))).toList(),
+        rows.stream().limit(MAX_SHIFTS).toList(),
+        rows.size() > MAX_SHIFTS);
+  }
 
-    private static Optional<String> nameIn(List<Roster> rosters, String alias) {
-        return rosters.stream()
-                .flatMap(each -> each.schedule().find(alias).stream())
-                .map(Person::name)
-                .findFirst();
-    }
+  private static Optional<String> nameIn(List<Roster> rosters, String alias) {
+    return rosters.stream()
+        .flatMap(each -> each.schedule().find(alias).stream())
+        .map(Person::name)
+        .findFirst();
+  }
 
-    private static List<Row> shifts(Roster roster, String person, Instant now) {
-        String schedule = roster.schedule().name();
-        Instant horizon = now.plus(PERIOD);
-        var rows = new ArrayList<Row>();
-        for (Instant at = now; rows.size() <= MAX_SHIFTS; ) {
-            Optional<Instant> start =
-                    roster.first(
-                            at, Duration.between(at, horizon), people -> people.contains(person));
-            if (start.isEmpty()) {
-                break;
-            }
-            at =
-                    roster.first(
-                                    start.get(),
-                                    Duration.between(start.get(), horizon),
-                                    people -> !people.contains(person))
-                            .orElse(horizon);
-            rows.add(
-                    new Row(
-                            schedule,
-                            ScheduleView.link(schedule),
-                            Span.of(start.get(), at, now, horizon)));
-        }
-        return rows;
+  private static List<Row> shifts(Roster roster, String person, Instant now) {
+    String schedule = roster.schedule().name();
+    Instant horizon = now.plus(PERIOD);
+    var rows = new ArrayList<Row>();
+    for (Instant at = now; rows.size() <= MAX_SHIFTS; ) {
+      Optional<Instant> start =
+          roster.first(at, Duration.between(at, horizon), people -> people.contains(person));
+      if (start.isEmpty()) {
+        break;
+      }
+      at =
+          roster
+              .first(
+                  start.get(),
+                  Duration.between(start.get(), horizon),
+                  people -> !people.contains(person))
+              .orElse(horizon);
+      rows.add(
+          new Row(schedule, ScheduleView.link(schedule), Span.of(start.get(), at, now, horizon)));
     }
+    return rows;
+  }
 }

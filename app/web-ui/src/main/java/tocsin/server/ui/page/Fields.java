@@ -2,39 +2,37 @@ package tocsin.server.ui.page;
 
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
-
-import tocsin.server.http.Caller;
-
 import java.util.List;
+import tocsin.server.http.Caller;
 
 /// The fields of a form or query string. A missing field reads as empty.
 public record Fields(MultivaluedMap<String, String> values) {
-    public static Fields of(UriInfo uri) {
-        return new Fields(uri.getQueryParameters());
-    }
+  public static Fields of(UriInfo uri) {
+    return new Fields(uri.getQueryParameters());
+  }
 
-    /// The first value, normalized.
-    public String get(String name) {
-        String value = values.getFirst(name);
-        return value == null ? "" : normalize(value);
-    }
+  /// The first value, normalized.
+  public String get(String name) {
+    String value = values.getFirst(name);
+    return value == null ? "" : normalize(value);
+  }
 
-    /// All values that are not blank, normalized.
-    public List<String> all(String name) {
-        return values.getOrDefault(name, List.of()).stream()
-                .map(Fields::normalize)
-                .filter(value -> !value.isEmpty())
-                .toList();
-    }
+  /// All values that are not blank, normalized.
+  public List<String> all(String name) {
+    return values.getOrDefault(name, List.of()).stream()
+        .map(Fields::normalize)
+        .filter(value -> !value.isEmpty())
+        .toList();
+  }
 
-    /// The logged-in user, or the `createdBy` field if there is no authentication.
-    public String author() {
-        String user = Caller.current().name();
-        return user.isEmpty() ? get("createdBy") : user;
-    }
+  /// The logged-in user, or the `createdBy` field if there is no authentication.
+  public String author() {
+    String user = Caller.current().name();
+    return user.isEmpty() ? get("createdBy") : user;
+  }
 
-    /// Strips the text and undoes the browser's conversion of line breaks to CRLF.
-    public static String normalize(String text) {
-        return text.replace("\r\n", "\n").replace('\r', '\n').strip();
-    }
+  /// Strips the text and undoes the browser's conversion of line breaks to CRLF.
+  public static String normalize(String text) {
+    return text.replace("\r\n", "\n").replace('\r', '\n').strip();
+  }
 }

@@ -1,40 +1,38 @@
 package tocsin.server.ui.page;
 
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
-
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tocsin.server.api.alertmanager.Alerting;
+import tocsin.server.api.alertmanager.Alerting.SilenceView;
 
 /// Names silences by author and comment, because an ID means nothing to a reader.
 public final class SilenceNames {
-    private static final int MAX_LENGTH = 120;
+  private static final int MAX_LENGTH = 120;
 
-    private SilenceNames() {}
+  private SilenceNames() {}
 
-    /// The names of those of the silences that still exist, by ID.
-    public static Map<String, String> of(Set<String> ids, Alerting alerting)
-            throws InterruptedException {
-        return ids.isEmpty()
-                ? Map.of()
-                : alerting.silences().stream()
-                        .filter(silence -> ids.contains(silence.id()))
-                        .collect(Collectors.toMap(SilenceView::id, SilenceNames::of));
-    }
+  /// The names of those of the silences that still exist, by ID.
+  public static Map<String, String> of(Set<String> ids, Alerting alerting)
+      throws InterruptedException {
+    return ids.isEmpty()
+        ? Map.of()
+        : alerting.silences().stream()
+            .filter(silence -> ids.contains(silence.id()))
+            .collect(Collectors.toMap(SilenceView::id, SilenceNames::of));
+  }
 
-    /// Such as `ada (disk replacement)`, as in the history.
-    private static String of(SilenceView silence) {
-        String author =
-                silence.createdBy().isBlank() ? "anonymous" : firstLine(silence.createdBy());
-        String comment = firstLine(silence.comment());
-        return comment.isEmpty() ? author : author + " (" + comment + ")";
-    }
+  /// Such as `ada (disk replacement)`, as in the history.
+  private static String of(SilenceView silence) {
+    String author = silence.createdBy().isBlank() ? "anonymous" : firstLine(silence.createdBy());
+    String comment = firstLine(silence.comment());
+    return comment.isEmpty() ? author : author + " (" + comment + ")";
+  }
 
-    private static String firstLine(String text) {
-        String line = text.strip().lines().findFirst().orElse("");
-        return line.codePointCount(0, line.length()) > MAX_LENGTH
-                ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…"
-                : line;
-    }
+  private static String firstLine(String text) {
+    String line = text.strip().lines().findFirst().orElse("");
+    return line.codePointCount(0, line.length()) > MAX_LENGTH
+        ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)) + "…"
+        : line;
+  }
 }

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 /// @param overload what is being rejected for lack of memory
 /// @param ownFile the loaded `tocsin.yml` without secrets; empty if there is none
 public record Build(
-        Instant started,
-        SequencedMap<String, String> versions,
-        Supplier<Optional<Instant>> refused,
-        Supplier<List<String>> overload,
-        Supplier<String> ownFile) {}
+    Instant started,
+    SequencedMap<String, String> versions,
+    Supplier<Optional<Instant>> refused,
+    Supplier<List<String>> overload,
+    Supplier<String> ownFile) {}

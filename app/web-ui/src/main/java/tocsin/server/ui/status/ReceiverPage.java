@@ -10,7 +10,10 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import tocsin.integration.WordingException;
 import tocsin.nflog.LogKey;
 import tocsin.notify.SendResult.Delivered;
@@ -33,243 +36,213 @@ import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.server.ui.page.RouteText;
 
-import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Collectors;
-
 /// `/receiver?name=…`: a receiver's health and outbox, test notifications and template previews.
 @Path("/receiver")
 @Scoped(Scoping.CONFINED)
 public final class ReceiverPage {
-    private static final int MAX_ENTRIES = 100;
+  private static final int MAX_ENTRIES = 100;
 
-    private final OutboxService outbox;
-    private final Rendering render;
+  private final OutboxService outbox;
+  private final Rendering render;
 
-    public ReceiverPage(OutboxService outbox, Rendering render) {
-        this.outbox = outbox;
-        this.render = render;
+  public ReceiverPage(OutboxService outbox, Rendering render) {
+    this.outbox = outbox;
+    this.render = render;
+  }
+
+  /// An undelivered notification.
+  ///
+  /// @param id identifies the outbox entry in forms
+  record OutboxRow(
+      String id, String place, String state, String group, Ago since, int attempts, String cause) {}
+
+  record Choice(String key, String text, boolean chosen) {}
+
+  /// A template and its output.
+  record TemplatePreview(
+      String template, boolean html, List<Choice> groups, String text, String problem) {
+    boolean hasGroups() {
+      return !groups.isEmpty();
+    }
+  }
+
+  record Model(
+      String name,
+      List<StatusPages.IntegrationRow> integrations,
+      List<StepRow> steps,
+      List<OutboxRow> outbox,
+      boolean hasOutbox,
+      int undelivered,
+      boolean hasMore,
+      boolean testable,
+      TemplatePreview preview,
+      Optional<MessagesView> messages) {
+    String href() {
+      return Link.to("receiver").with("name", name).toString();
     }
 
-    /// An undelivered notification.
-    ///
-    /// @param id identifies the outbox entry in forms
-    record OutboxRow(
-            String id,
-            String place,
-            String state,
-            String group,
-            Ago since,
-            int attempts,
-            String cause) {}
-
-    record Choice(String key, String text, boolean chosen) {}
-
-    /// A template and its output.
-    record TemplatePreview(
-            String template, boolean html, List<Choice> groups, String text, String problem) {
-        boolean hasGroups() {
-            return !groups.isEmpty();
-        }
+    boolean hasSteps() {
+      return !steps.isEmpty();
     }
 
-    record Model(
-            String name,
-            List<StatusPages.IntegrationRow> integrations,
-            List<StepRow> steps,
-            List<OutboxRow> outbox,
-            boolean hasOutbox,
-            int undelivered,
-            boolean hasMore,
-            boolean testable,
-            TemplatePreview preview,
-            Optional<MessagesView> messages) {
-        String href() {
-            return Link.to("receiver").with("name", name).toString();
-        }
+    boolean hasIntegrations() {
+      return !integrations.isEmpty();
+    }
+  }
 
-        boolean hasSteps() {
-            return !steps.isEmpty();
-        }
-
-        boolean hasIntegrations() {
-            return !integrations.isEmpty();
-        }
+  record StepRow(StepsResponse.Step step) {
+    String href() {
+      return Link.to("receiver").with("name", step.receiver()).toString();
     }
 
-    record StepRow(StepsResponse.Step step) {
-        String href() {
-            return Link.to("receiver").with("name", step.receiver()).toString();
-        }
-
-        String types() {
-            return step.integrations().isEmpty()
-                    ? "no integration"
-                    : String.join(", ", step.integrations());
-        }
+    String types() {
+      return step.integrations().isEmpty()
+          ? "no integration"
+          : String.join(", ", step.integrations());
     }
+  }
 
-    @GET
-    public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
-            throws InterruptedException {
-        return respond(new Form(uri.getQueryParameters(), false), uri, headers);
-    }
+  @GET
+  public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    return respond(new Form(uri.getQueryParameters(), false), uri, headers);
+  }
 
-    /// Sends a test, retries or discards an outbox entry, or renders a template.
-    @POST
-    @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
-    public Response change(
-            MultivaluedMap<String, String> fields,
-            @Context UriInfo uri,
-            @Context HttpHeaders headers)
-            throws InterruptedException {
-        var form = new Form(fields, true);
-        String notice =
-                switch (form.field("do")) {
-                    case "test" ->
-                            outbox.test(form.name()).orElse(List.of()).stream()
-                                    .map(ReceiverPage::testResult)
-                                    .collect(Collectors.joining("\n"));
-                    case "retry" -> decide(form, OutboxEntry.State.ASKED, "Retrying");
-                    case "drop" -> decide(form, OutboxEntry.State.DROPPED, "Discarded");
-                    default -> "";
-                };
-        return notice.isEmpty()
-                ? respond(form, uri, headers)
-                : Notice.done(
-                        uri, Link.to("receiver").with("name", form.name()).toString(), notice);
-    }
-
-    /// The fields of a request.
-    ///
-    /// @param posted false for a query string, which must not trigger actions because links can
-    ///   come from anywhere
-    private record Form(MultivaluedMap<String, String> fields, boolean posted) {
-        private String field(String name) {
-            String value = fields.getFirst(name);
-            return value == null ? "" : value;
-        }
-
-        private String name() {
-            return field("name");
-        }
-    }
-
-    private static String testResult(Tested test) {
-        String place = "Test message to " + test.place();
-        return switch (test.delivery()) {
-            case Delivered delivered -> place + ": delivered " + delivered.reply();
-            case Retryable(_, _, String cause, _) -> place + ": failed " + cause;
-            case Refused(var _, String cause) -> place + ": refused " + cause;
+  /// Sends a test, retries or discards an outbox entry, or renders a template.
+  @POST
+  @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
+  public Response change(
+      MultivaluedMap<String, String> fields, @Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    var form = new Form(fields, true);
+    String notice =
+        switch (form.field("do")) {
+          case "test" ->
+              outbox.test(form.name()).orElse(List.of()).stream()
+                  .map(ReceiverPage::testResult)
+                  .collect(Collectors.joining("\n"));
+          case "retry" -> decide(form, OutboxEntry.State.ASKED, "Retrying");
+          case "drop" -> decide(form, OutboxEntry.State.DROPPED, "Discarded");
+          default -> "";
         };
+    return notice.isEmpty()
+        ? respond(form, uri, headers)
+        : Notice.done(uri, Link.to("receiver").with("name", form.name()).toString(), notice);
+  }
+
+  /// The fields of a request.
+  ///
+  /// @param posted false for a query string, which must not trigger actions because links can come
+  ///   from anywhere
+  private record Form(MultivaluedMap<String, String> fields, boolean posted) {
+    private String field(String name) {
+      String value = fields.getFirst(name);
+      return value == null ? "" : value;
     }
 
-    /// Applies to the entry that the form names, or to all of the receiver.
-    private String decide(Form form, OutboxEntry.State as, String verb)
-            throws InterruptedException {
-        List<LogKey> chosen =
-                outboxEntries(form.name()).stream()
-                        .map(Outbox.Entry::key)
-                        .filter(key ->
-                                form.field("all").equals("true")
-                                        || key.toString().equals(form.field("letter")))
-                        .toList();
-        int count = outbox.decide(chosen, as);
-        return count == 0
-                ? "Nothing was changed: it had been delivered or discarded already."
-                : verb + " " + Phrases.count(count, "notification") + " to " + form.name() + ".";
+    private String name() {
+      return field("name");
     }
+  }
 
-    private List<Outbox.Entry> outboxEntries(String receiver) throws InterruptedException {
-        return outbox.outboxEntries().stream()
-                .filter(entry -> entry.key().receiver().equals(receiver))
-                .toList();
-    }
+  private static String testResult(Tested test) {
+    String place = "Test message to " + test.place();
+    return switch (test.delivery()) {
+      case Delivered delivered -> place + ": delivered " + delivered.reply();
+      case Retryable(_, _, String cause, _) -> place + ": failed " + cause;
+      case Refused(var _, String cause) -> place + ": refused " + cause;
+    };
+  }
 
-    private Response respond(Form form, UriInfo uri, HttpHeaders headers)
-            throws InterruptedException {
-        String name = form.name();
-        if (outbox.receivers().stream().noneMatch(each -> each.name().equals(name))) {
-            return render.error(
-                    404,
-                    "Receivers",
-                    "No such receiver",
-                    Phrases.missing("receiver " + name),
-                    uri,
-                    headers);
-        }
-        Instant now = outbox.now();
-        List<Outbox.Entry> entries = outboxEntries(name);
-        List<OutboxRow> rows =
-                entries.stream().limit(MAX_ENTRIES).map(each -> outboxRow(each, now)).toList();
-        List<String> groups = outbox.groups(name);
-        // Like any output of a template, a preview can show the text of template files.
-        Optional<MessagesView> messages =
-                Rendering.mayEdit() && !Rendering.isLive(headers)
-                        ? MessagesView.of(outbox, name, groups, form.field("alerts"))
-                        : Optional.empty();
-        var model =
-                new Model(
-                        name,
-                        ReceiverHealth.of(outbox).stream()
-                                .filter(line -> line.place().receiver().equals(name))
-                                .map(line -> StatusPages.integrationRow(line, now))
-                                .toList(),
-                        ReceiverSteps.of(outbox, name, now).stream().map(StepRow::new).toList(),
-                        rows,
-                        !rows.isEmpty(),
-                        entries.size(),
-                        entries.size() > MAX_ENTRIES,
-                        outbox.isTestable(name),
-                        preview(form, groups),
-                        messages);
-        Response page =
-                render.answer(
-                        new Page("receiver", "Receiver " + name, "Receivers", 3, model),
-                        uri,
-                        headers);
-        return messages.filter(MessagesView::hasMail).isPresent()
-                ? Rendering.framingMail(page)
-                : page;
-    }
+  /// Applies to the entry that the form names, or to all of the receiver.
+  private String decide(Form form, OutboxEntry.State as, String verb) throws InterruptedException {
+    List<LogKey> chosen =
+        outboxEntries(form.name()).stream()
+            .map(Outbox.Entry::key)
+            .filter(key ->
+                form.field("all").equals("true") || key.toString().equals(form.field("letter")))
+            .toList();
+    int count = outbox.decide(chosen, as);
+    return count == 0
+        ? "Nothing was changed: it had been delivered or discarded already."
+        : verb + " " + Phrases.count(count, "notification") + " to " + form.name() + ".";
+  }
 
-    private static OutboxRow outboxRow(Outbox.Entry entry, Instant now) {
-        OutboxEntry outboxEntry = entry.outboxEntry();
-        return new OutboxRow(
-                entry.key().toString(),
-                entry.key().integration() + "[" + entry.key().index() + "]",
-                outboxEntry.state().word(),
-                RouteText.group(entry.key().group()),
-                Ago.of(outboxEntry.since(), now),
-                outboxEntry.attempts(),
-                outboxEntry.cause());
-    }
+  private List<Outbox.Entry> outboxEntries(String receiver) throws InterruptedException {
+    return outbox.outboxEntries().stream()
+        .filter(entry -> entry.key().receiver().equals(receiver))
+        .toList();
+  }
 
-    private TemplatePreview preview(Form form, List<String> keys) throws InterruptedException {
-        String template = form.field("template");
-        String group = form.field("group");
-        boolean html = form.field("type").equals("html");
-        List<Choice> groups =
-                keys.stream()
-                        .map(key -> new Choice(key, RouteText.group(key), key.equals(group)))
-                        .toList();
-        boolean renders = form.posted() && form.field("do").equals("render");
-        if (template.isEmpty() || group.isEmpty() || !renders) {
-            return new TemplatePreview(template, html, groups, "", "");
-        }
-        try {
-            return outbox.render(group, template, html)
-                    .map(text -> new TemplatePreview(template, html, groups, text, ""))
-                    .orElseGet(() ->
-                            new TemplatePreview(
-                                    template,
-                                    html,
-                                    groups,
-                                    "",
-                                    "This alert group no longer exists."));
-        } catch (WordingException e) {
-            return new TemplatePreview(template, html, groups, "", String.valueOf(e.getMessage()));
-        }
+  private Response respond(Form form, UriInfo uri, HttpHeaders headers)
+      throws InterruptedException {
+    String name = form.name();
+    if (outbox.receivers().stream().noneMatch(each -> each.name().equals(name))) {
+      return render.error(
+          404, "Receivers", "No such receiver", Phrases.missing("receiver " + name), uri, headers);
     }
+    Instant now = outbox.now();
+    List<Outbox.Entry> entries = outboxEntries(name);
+    List<OutboxRow> rows =
+        entries.stream().limit(MAX_ENTRIES).map(each -> outboxRow(each, now)).toList();
+    List<String> groups = outbox.groups(name);
+    // Like any output of a template, a preview can show the text of template files.
+    Optional<MessagesView> messages =
+        Rendering.mayEdit() && !Rendering.isLive(headers)
+            ? MessagesView.of(outbox, name, groups, form.field("alerts"))
+            : Optional.empty();
+    var model =
+        new Model(
+            name,
+            ReceiverHealth.of(outbox).stream()
+                .filter(line -> line.place().receiver().equals(name))
+                .map(line -> StatusPages.integrationRow(line, now))
+                .toList(),
+            ReceiverSteps.of(outbox, name, now).stream().map(StepRow::new).toList(),
+            rows,
+            !rows.isEmpty(),
+            entries.size(),
+            entries.size() > MAX_ENTRIES,
+            outbox.isTestable(name),
+            preview(form, groups),
+            messages);
+    Response page =
+        render.answer(
+            new Page("receiver", "Receiver " + name, "Receivers", 3, model), uri, headers);
+    return messages.filter(MessagesView::hasMail).isPresent() ? Rendering.framingMail(page) : page;
+  }
+
+  private static OutboxRow outboxRow(Outbox.Entry entry, Instant now) {
+    OutboxEntry outboxEntry = entry.outboxEntry();
+    return new OutboxRow(
+        entry.key().toString(),
+        entry.key().integration() + "[" + entry.key().index() + "]",
+        outboxEntry.state().word(),
+        RouteText.group(entry.key().group()),
+        Ago.of(outboxEntry.since(), now),
+        outboxEntry.attempts(),
+        outboxEntry.cause());
+  }
+
+  private TemplatePreview preview(Form form, List<String> keys) throws InterruptedException {
+    String template = form.field("template");
+    String group = form.field("group");
+    boolean html = form.field("type").equals("html");
+    List<Choice> groups =
+        keys.stream().map(key -> new Choice(key, RouteText.group(key), key.equals(group))).toList();
+    boolean renders = form.posted() && form.field("do").equals("render");
+    if (template.isEmpty() || group.isEmpty() || !renders) {
+      return new TemplatePreview(template, html, groups, "", "");
+    }
+    try {
+      return outbox
+          .render(group, template, html)
+          .map(text -> new TemplatePreview(template, html, groups, text, ""))
+          .orElseGet(() ->
+              new TemplatePreview(
+                  template, html, groups, "", "This alert group no longer exists."));
+    } catch (WordingException e) {
+      return new TemplatePreview(template, html, groups, "", String.valueOf(e.getMessage()));
+    }
+  }
 }

@@ -6,9 +6,16 @@ import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.integration.Degradation;
@@ -26,195 +33,178 @@ import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-
 /// `/cluster`, `/receivers` and `/status`.
 @Path("/")
 @Scoped(Scoping.CONFINED)
 public final class StatusPages {
-    private static final int MAX_RECEIVED = 50;
+  private static final int MAX_RECEIVED = 50;
 
-    private final Alerting alerting;
-    private final Supplier<ClusterOverview> cluster;
-    private final OutboxService outbox;
-    private final Supplier<List<Received>> received;
-    private final Build build;
-    private final Snapshots snapshots;
-    private final Rendering render;
+  private final Alerting alerting;
+  private final Supplier<ClusterOverview> cluster;
+  private final OutboxService outbox;
+  private final Supplier<List<Received>> received;
+  private final Build build;
+  private final Snapshots snapshots;
+  private final Rendering render;
 
-    public StatusPages(
-            Alerting alerting,
-            Supplier<ClusterOverview> cluster,
-            OutboxService outbox,
-            Supplier<List<Received>> received,
-            Build build,
-            Snapshots snapshots,
-            Rendering render) {
-        this.alerting = alerting;
-        this.cluster = cluster;
-        this.outbox = outbox;
-        this.received = received;
-        this.build = build;
-        this.snapshots = snapshots;
-        this.render = render;
-    }
+  public StatusPages(
+      Alerting alerting,
+      Supplier<ClusterOverview> cluster,
+      OutboxService outbox,
+      Supplier<List<Received>> received,
+      Build build,
+      Snapshots snapshots,
+      Rendering render) {
+    this.alerting = alerting;
+    this.cluster = cluster;
+    this.outbox = outbox;
+    this.received = received;
+    this.build = build;
+    this.snapshots = snapshots;
+    this.render = render;
+  }
 
-    record Receiver(String name, int groups, int alerts, String alertsHref, String href) {}
+  record Receiver(String name, int groups, int alerts, String alertsHref, String href) {}
 
-    /// A notification that the demo's receiver got.
-    record Arrival(String id, Ago at, String receiver, String status, String title, String body) {}
+  /// A notification that the demo's receiver got.
+  record Arrival(String id, Ago at, String receiver, String status, String title, String body) {}
 
-    record Receivers(
-            List<Receiver> receivers,
-            List<IntegrationRow> integrations,
-            List<Arrival> arrivals,
-            boolean arrived) {}
+  record Receivers(
+      List<Receiver> receivers,
+      List<IntegrationRow> integrations,
+      List<Arrival> arrivals,
+      boolean arrived) {}
 
-    /// The health of one integration.
-    ///
-    /// @param state `healthy`, `failing` or `idle`
-    record IntegrationRow(
-            String place,
-            String state,
-            @Nullable Ago lastSuccess,
-            int waiting,
-            int dead,
-            @Nullable Ago failedAt,
-            String error,
-            Optional<Ago> pausedUntil) {}
+  /// The health of one integration.
+  ///
+  /// @param state `healthy`, `failing` or `idle`
+  record IntegrationRow(
+      String place,
+      String state,
+      @Nullable Ago lastSuccess,
+      int waiting,
+      int dead,
+      @Nullable Ago failedAt,
+      String error,
+      Optional<Ago> pausedUntil) {}
 
-    record Fact(String name, String content) {}
+  record Fact(String name, String content) {}
 
-    /// The status page.
-    ///
-    /// @param refused when the last reload failed; empty if it succeeded
-    record Status(
-            Ago started,
-            List<Fact> versions,
-            Optional<Ago> refused,
-            List<String> overload,
-            String configuration,
-            boolean seesOwnFile,
-            String ownFile,
-            int members) {}
+  /// The status page.
+  ///
+  /// @param refused when the last reload failed; empty if it succeeded
+  record Status(
+      Ago started,
+      List<Fact> versions,
+      Optional<Ago> refused,
+      List<String> overload,
+      String configuration,
+      boolean seesOwnFile,
+      String ownFile,
+      int members) {}
 
-    @GET
-    @Path("receivers")
-    public Response receivers(@Context UriInfo uri, @Context HttpHeaders headers)
-            throws InterruptedException {
-        return render.answer(
-                new Page("receivers", "Receivers", "Receivers", 5, receivers()), uri, headers);
-    }
+  @GET
+  @Path("receivers")
+  public Response receivers(@Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    return render.answer(
+        new Page("receivers", "Receivers", "Receivers", 5, receivers()), uri, headers);
+  }
 
-    @GET
-    @Path("status")
-    public Response status(@Context UriInfo uri, @Context HttpHeaders headers) {
-        return render.answer(Page.still("status", "Status", "Status", status()), uri, headers);
-    }
+  @GET
+  @Path("status")
+  public Response status(@Context UriInfo uri, @Context HttpHeaders headers) {
+    return render.answer(Page.still("status", "Status", "Status", status()), uri, headers);
+  }
 
-    @GET
-    @Path("{page: cluster|members}")
-    @Scoped(Scoping.REFUSED)
-    public Response cluster(@Context UriInfo uri, @Context HttpHeaders headers) {
-        return render.answer(
-                new Page("cluster", "Cluster", "Cluster", 5, cluster.get()), uri, headers);
-    }
+  @GET
+  @Path("{page: cluster|members}")
+  @Scoped(Scoping.REFUSED)
+  public Response cluster(@Context UriInfo uri, @Context HttpHeaders headers) {
+    return render.answer(new Page("cluster", "Cluster", "Cluster", 5, cluster.get()), uri, headers);
+  }
 
-    private Receivers receivers() throws InterruptedException {
-        var groups = new HashMap<String, List<NotificationGroup>>();
-        snapshots.latest().groups().stream()
-                .collect(Collectors.groupingBy(NotificationGroup::receiver))
-                .forEach((routed, own) ->
-                        Stream.concat(Stream.of(routed), outbox.reach().others(routed).stream())
-                                .forEach(name ->
-                                        groups.computeIfAbsent(name, _ -> new ArrayList<>())
-                                                .addAll(own)));
-        Set<String> detailed =
-                outbox.receivers().stream().map(each -> each.name()).collect(Collectors.toSet());
-        List<Receiver> receivers =
-                alerting.receivers().stream()
-                        .map(view ->
-                                receiver(
-                                        view.name(),
-                                        groups.getOrDefault(view.name(), List.of()),
-                                        detailed.contains(view.name())))
-                        .toList();
-        Instant now = alerting.now();
-        List<Arrival> arrivals =
-                received.get().stream()
-                        .limit(MAX_RECEIVED)
-                        .map(each -> arrival(each, now))
-                        .toList();
-        List<IntegrationRow> integrations =
-                ReceiverHealth.of(outbox).stream().map(line -> integrationRow(line, now)).toList();
-        return new Receivers(receivers, integrations, arrivals, !arrivals.isEmpty());
-    }
+  private Receivers receivers() throws InterruptedException {
+    var groups = new HashMap<String, List<NotificationGroup>>();
+    snapshots.latest().groups().stream()
+        .collect(Collectors.groupingBy(NotificationGroup::receiver))
+        .forEach((routed, own) ->
+            Stream.concat(Stream.of(routed), outbox.reach().others(routed).stream())
+                .forEach(name -> groups.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(own)));
+    Set<String> detailed =
+        outbox.receivers().stream().map(each -> each.name()).collect(Collectors.toSet());
+    List<Receiver> receivers =
+        alerting.receivers().stream()
+            .map(view ->
+                receiver(
+                    view.name(),
+                    groups.getOrDefault(view.name(), List.of()),
+                    detailed.contains(view.name())))
+            .toList();
+    Instant now = alerting.now();
+    List<Arrival> arrivals =
+        received.get().stream().limit(MAX_RECEIVED).map(each -> arrival(each, now)).toList();
+    List<IntegrationRow> integrations =
+        ReceiverHealth.of(outbox).stream().map(line -> integrationRow(line, now)).toList();
+    return new Receivers(receivers, integrations, arrivals, !arrivals.isEmpty());
+  }
 
-    static IntegrationRow integrationRow(ReceiverHealth.Line line, Instant now) {
-        Optional<Health.Failure> failure = line.health().lastFailure();
-        boolean failing = line.health().failures() > 0;
-        Optional<Degradation> degraded =
-                line.degradations().stream().findFirst().filter(_ -> !failing);
-        return new IntegrationRow(
-                line.place().toString(),
-                failing ? "failing" : line.health().lastSuccess().isPresent() ? "healthy" : "idle",
-                line.health().lastSuccess().map(at -> Ago.of(at, now)).orElse(null),
-                Math.max(line.queued(), line.pending()),
-                line.dead(),
-                degraded.map(Degradation::at)
-                        .or(() -> failure.map(Health.Failure::at))
-                        .map(at -> Ago.of(at, now))
-                        .orElse(null),
-                degraded.map(each -> "Degraded message: " + each.detail())
-                        .or(() -> failure.map(Health.Failure::cause))
-                        .orElse(""),
-                line.pausedUntil().map(until -> Ago.of(until, now)));
-    }
+  static IntegrationRow integrationRow(ReceiverHealth.Line line, Instant now) {
+    Optional<Health.Failure> failure = line.health().lastFailure();
+    boolean failing = line.health().failures() > 0;
+    Optional<Degradation> degraded = line.degradations().stream().findFirst().filter(_ -> !failing);
+    return new IntegrationRow(
+        line.place().toString(),
+        failing ? "failing" : line.health().lastSuccess().isPresent() ? "healthy" : "idle",
+        line.health().lastSuccess().map(at -> Ago.of(at, now)).orElse(null),
+        Math.max(line.queued(), line.pending()),
+        line.dead(),
+        degraded
+            .map(Degradation::at)
+            .or(() -> failure.map(Health.Failure::at))
+            .map(at -> Ago.of(at, now))
+            .orElse(null),
+        degraded
+            .map(each -> "Degraded message: " + each.detail())
+            .or(() -> failure.map(Health.Failure::cause))
+            .orElse(""),
+        line.pausedUntil().map(until -> Ago.of(until, now)));
+  }
 
-    /// @param detailed false for a receiver that a team shares with others, whose page it cannot
-    ///   see
-    private static Receiver receiver(
-            String name, List<NotificationGroup> groups, boolean detailed) {
-        return new Receiver(
-                name,
-                groups.size(),
-                groups.stream().mapToInt(group -> group.alerts().size()).sum(),
-                Link.to("").with("receiver", name).toString(),
-                detailed ? Link.to("receiver").with("name", name).toString() : "");
-    }
+  /// @param detailed false for a receiver that a team shares with others, whose page it cannot see
+  private static Receiver receiver(String name, List<NotificationGroup> groups, boolean detailed) {
+    return new Receiver(
+        name,
+        groups.size(),
+        groups.stream().mapToInt(group -> group.alerts().size()).sum(),
+        Link.to("").with("receiver", name).toString(),
+        detailed ? Link.to("receiver").with("name", name).toString() : "");
+  }
 
-    private static Arrival arrival(Received received, Instant now) {
-        return new Arrival(
-                "n" + Integer.toHexString(received.hashCode()),
-                Ago.of(received.at(), now),
-                received.receiver(),
-                received.status(),
-                received.title(),
-                received.body());
-    }
+  private static Arrival arrival(Received received, Instant now) {
+    return new Arrival(
+        "n" + Integer.toHexString(received.hashCode()),
+        Ago.of(received.at(), now),
+        received.receiver(),
+        received.status(),
+        received.title(),
+        received.body());
+  }
 
-    private Status status() {
-        var versions = new ArrayList<Fact>();
-        build.versions().forEach((name, value) -> versions.add(new Fact(name, value)));
-        Instant now = alerting.now();
-        // The server's problems and tocsin.yml can name any team.
-        boolean unconfined = Caller.current().grant(Role.VIEWER).flatMap(Grant::scope).isEmpty();
-        return new Status(
-                Ago.of(build.started(), now),
-                versions,
-                build.refused().get().filter(_ -> unconfined).map(at -> Ago.of(at, now)),
-                unconfined ? build.overload().get() : List.of(),
-                alerting.configuration(),
-                unconfined,
-                unconfined ? build.ownFile().get() : "",
-                Math.max(1, cluster.get().count()));
-    }
+  private Status status() {
+    var versions = new ArrayList<Fact>();
+    build.versions().forEach((name, value) -> versions.add(new Fact(name, value)));
+    Instant now = alerting.now();
+    // The server's problems and tocsin.yml can name any team.
+    boolean unconfined = Caller.current().grant(Role.VIEWER).flatMap(Grant::scope).isEmpty();
+    return new Status(
+        Ago.of(build.started(), now),
+        versions,
+        build.refused().get().filter(_ -> unconfined).map(at -> Ago.of(at, now)),
+        unconfined ? build.overload().get() : List.of(),
+        alerting.configuration(),
+        unconfined,
+        unconfined ? build.ownFile().get() : "",
+        Math.max(1, cluster.get().count()));
+  }
 }

@@ -1,21 +1,7 @@
 package tocsin.server.ui.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import static tocsin.testkit.Await.eventually;
-
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
-import tocsin.server.http.Errors;
-import tocsin.server.http.HttpServer;
-import tocsin.server.replay.Replays;
-import tocsin.server.replay.Replays.State;
-import tocsin.server.ui.FakeMaking;
-import tocsin.server.ui.Site;
-import tocsin.server.ui.page.Assets;
-import tocsin.server.ui.page.Rendering;
 
 import java.net.URI;
 import java.net.URLEncoder;
@@ -28,124 +14,132 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import tocsin.server.http.Errors;
+import tocsin.server.http.HttpServer;
+import tocsin.server.replay.Replays;
+import tocsin.server.replay.Replays.State;
+import tocsin.server.ui.FakeMaking;
+import tocsin.server.ui.Site;
+import tocsin.server.ui.page.Assets;
+import tocsin.server.ui.page.Rendering;
 
 class ReplayPageTest {
-    private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
+  private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
 
-    private final Replays replays = new Replays();
-    private final HttpClient client = HttpClient.newHttpClient();
-    private HttpServer server;
+  private final Replays replays = new Replays();
+  private final HttpClient client = HttpClient.newHttpClient();
+  private HttpServer server;
 
-    @BeforeEach
-    void start() throws Exception {
-        var assets = new Assets();
-        server =
-                Site.serving(
-                        List.of(
-                                new Errors(List.of()),
-                                assets,
-                                new ReplayPage(
-                                        new ReplayPage.Replaying(replays, new FakeMaking()),
-                                        () -> NOW,
-                                        new Rendering(assets))));
-    }
+  @BeforeEach
+  void start() throws Exception {
+    var assets = new Assets();
+    server =
+        Site.serving(
+            List.of(
+                new Errors(List.of()),
+                assets,
+                new ReplayPage(
+                    new ReplayPage.Replaying(replays, new FakeMaking()),
+                    () -> NOW,
+                    new Rendering(assets))));
+  }
 
-    @AfterEach
-    void stop() {
-        client.close();
-        server.close();
-        replays.close();
-    }
+  @AfterEach
+  void stop() {
+    client.close();
+    server.close();
+    replays.close();
+  }
 
-    private HttpRequest.Builder to(String path) {
-        int port = server.addresses().getFirst().getPort();
-        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/bell" + path));
-    }
+  private HttpRequest.Builder to(String path) {
+    int port = server.addresses().getFirst().getPort();
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/bell" + path));
+  }
 
-    private String get(String path) throws Exception {
-        return client.send(to(path).build(), BodyHandlers.ofString()).body();
-    }
+  private String get(String path) throws Exception {
+    return client.send(to(path).build(), BodyHandlers.ofString()).body();
+  }
 
-    private HttpResponse<String> post(String rules, String site) throws Exception {
-        String form =
-                "last=1d&night=22:00-06:00&zone=Europe/Berlin&file="
-                        + encoded(FakeMaking.FILE)
-                        + "&config="
-                        + encoded("route: {receiver: own}")
-                        + "&rules="
-                        + encoded(rules);
-        return client.send(
-                to("/rules/replay")
-                        .header("Content-Type", "application/x-www-form-urlencoded")
-                        .header("Sec-Fetch-Site", site)
-                        .POST(BodyPublishers.ofString(form))
-                        .build(),
-                BodyHandlers.ofString());
-    }
+  private HttpResponse<String> post(String rules, String site) throws Exception {
+    String form =
+        "last=1d&night=22:00-06:00&zone=Europe/Berlin&file="
+            + encoded(FakeMaking.FILE)
+            + "&config="
+            + encoded("route: {receiver: own}")
+            + "&rules="
+            + encoded(rules);
+    return client.send(
+        to("/rules/replay")
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .header("Sec-Fetch-Site", site)
+            .POST(BodyPublishers.ofString(form))
+            .build(),
+        BodyHandlers.ofString());
+  }
 
-    private void awaitResult() {
-        eventually(() ->
-                assertThat(replays.find("r1", Optional.empty()).orElseThrow().state())
-                        .isNotInstanceOfAny(State.Waiting.class, State.Running.class));
-    }
+  private void awaitResult() {
+    eventually(() ->
+        assertThat(replays.find("r1", Optional.empty()).orElseThrow().state())
+            .isNotInstanceOfAny(State.Waiting.class, State.Running.class));
+  }
 
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
+  private static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  }
 
-    @Test
-    void theFormShowsTheLoadedFile() throws Exception {
-        assertThat(get("/rules/replay"))
-                .contains("vector(time()) &gt; 1767600000")
-                .contains("/etc/rules/&lt;b&gt;.yml")
-                .doesNotContain("<b>.yml");
-        assertThat(get("/rules/replay?file=other.yml"))
-                .contains("no rule file other.yml is loaded");
-    }
+  @Test
+  void theFormShowsTheLoadedFile() throws Exception {
+    assertThat(get("/rules/replay"))
+        .contains("vector(time()) &gt; 1767600000")
+        .contains("/etc/rules/&lt;b&gt;.yml")
+        .doesNotContain("<b>.yml");
+    assertThat(get("/rules/replay?file=other.yml")).contains("no rule file other.yml is loaded");
+  }
 
-    @Test
-    void theResultStartsWithAVerdict() throws Exception {
-        HttpResponse<String> started =
-                post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
-        assertThat(started.statusCode()).as(started.body()).isEqualTo(303);
-        assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/r1");
-        awaitResult();
-        assertThat(get("/rules/replay/r1"))
-                .contains("Different alerts, same total")
-                .contains("22:00 to 06:00 Europe/Berlin)")
-                .containsPattern(
-                        "<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 fewer<")
-                .contains("../../api/tocsin/v1/replay/r1/report.html");
-        assertThat(get("/rules/replay?of=r1"))
-                .contains("vector(time()) &gt; 1767700000")
-                .contains("route: {receiver: own}")
-                .contains("value=\"Europe/Berlin\"")
-                .contains("value=\"1d\"");
-    }
+  @Test
+  void theResultStartsWithAVerdict() throws Exception {
+    HttpResponse<String> started =
+        post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
+    assertThat(started.statusCode()).as(started.body()).isEqualTo(303);
+    assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/r1");
+    awaitResult();
+    assertThat(get("/rules/replay/r1"))
+        .contains("Different alerts, same total")
+        .contains("22:00 to 06:00 Europe/Berlin)")
+        .containsPattern("<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 fewer<")
+        .contains("../../api/tocsin/v1/replay/r1/report.html");
+    assertThat(get("/rules/replay?of=r1"))
+        .contains("vector(time()) &gt; 1767700000")
+        .contains("route: {receiver: own}")
+        .contains("value=\"Europe/Berlin\"")
+        .contains("value=\"1d\"");
+  }
 
-    @Test
-    void warningsAreFoldedIntoOneLine() throws Exception {
-        post(
-                "groups: [{name: g, rules: [{alert: A, expr: a > 1}, {alert: B, expr: b > 1}]}]",
-                "same-origin");
-        awaitResult();
+  @Test
+  void warningsAreFoldedIntoOneLine() throws Exception {
+    post(
+        "groups: [{name: g, rules: [{alert: A, expr: a > 1}, {alert: B, expr: b > 1}]}]",
+        "same-origin");
+    awaitResult();
 
-        assertThat(get("/rules/replay/r1"))
-                .containsOnlyOnce("Incomplete.")
-                .containsPattern(
-                        "<details class=\"panel warning\"><summary><b>Incomplete.</b> \\d warnings")
-                .containsSubsequence(
-                        "</summary><ul>", "read by A", "read by B", "</details>", "<table");
-    }
+    assertThat(get("/rules/replay/r1"))
+        .containsOnlyOnce("Incomplete.")
+        .containsPattern(
+            "<details class=\"panel warning\"><summary><b>Incomplete.</b> \\d warnings")
+        .containsSubsequence("</summary><ul>", "read by A", "read by B", "</details>", "<table");
+  }
 
-    @Test
-    void errorsAppearBesideTheSubmittedText() throws Exception {
-        HttpResponse<String> refused = post("groups: [{rules: 3}]", "same-origin");
-        assertThat(refused.statusCode()).isEqualTo(422);
-        assertThat(refused.body())
-                .contains("Groupname must not be empty")
-                .contains("groups: [{rules: 3}]");
-        assertThat(post(FakeMaking.RUNS, "cross-site").statusCode()).isEqualTo(403);
-        assertThat(get("/rules/replay/r9")).contains("Replay r9 has expired");
-    }
+  @Test
+  void errorsAppearBesideTheSubmittedText() throws Exception {
+    HttpResponse<String> refused = post("groups: [{rules: 3}]", "same-origin");
+    assertThat(refused.statusCode()).isEqualTo(422);
+    assertThat(refused.body())
+        .contains("Groupname must not be empty")
+        .contains("groups: [{rules: 3}]");
+    assertThat(post(FakeMaking.RUNS, "cross-site").statusCode()).isEqualTo(403);
+    assertThat(get("/rules/replay/r9")).contains("Replay r9 has expired");
+  }
 }

@@ -12,66 +12,67 @@ import java.util.stream.Stream;
 ///
 /// @param name relative to `root`, with slashes
 record Source(Path root, String name) {
-    private static final String DOCS = "docs/";
-    private static final String FENCE = "~~~~~~~~";
+  private static final String DOCS = "docs/";
+  private static final String FENCE = "~~~~~~~~";
 
-    static Source contents(Path root) {
-        return new Source(root, DOCS + "README.md");
-    }
+  static Source contents(Path root) {
+    return new Source(root, DOCS + "README.md");
+  }
 
-    Path file() {
-        return root.resolve(name);
-    }
+  Path file() {
+    return root.resolve(name);
+  }
 
-    boolean isImage() {
-        return name.endsWith(".png") || name.endsWith(".svg");
-    }
+  boolean isImage() {
+    return name.endsWith(".png") || name.endsWith(".svg");
+  }
 
-    boolean isMarkdown() {
-        return name.endsWith(".md");
-    }
+  boolean isMarkdown() {
+    return name.endsWith(".md");
+  }
 
-    /// Its path in the site. No part of it starts with a dot, because static hosts hide such files.
-    String address() {
-        String path = name.startsWith(DOCS) ? name.substring(DOCS.length()) : "project/" + name;
-        String visible = path.replace("/.", "/");
-        if (isImage()) {
-            return visible;
-        }
-        return visible.replaceFirst("README\\.md$", "index").replaceFirst("\\.md$", "") + ".html";
+  /// Its path in the site. No part of it starts with a dot, because static hosts hide such files.
+  String address() {
+    String path = name.startsWith(DOCS) ? name.substring(DOCS.length()) : "project/" + name;
+    String visible = path.replace("/.", "/");
+    if (isImage()) {
+      return visible;
     }
+    return visible.replaceFirst("README\\.md$", "index").replaceFirst("\\.md$", "") + ".html";
+  }
 
-    /// The target of a relative link. Empty if that is not in the checkout.
-    Optional<Source> resolve(String link) {
-        Path target =
-                (Files.isDirectory(file()) ? file().resolve(link) : file().resolveSibling(link))
-                        .normalize();
-        return target.startsWith(root) && Files.exists(target)
-                ? Optional.of(new Source(root, root.relativize(target).toString()))
-                : Optional.empty();
-    }
+  /// The target of a relative link. Empty if that is not in the checkout.
+  Optional<Source> resolve(String link) {
+    Path target =
+        (Files.isDirectory(file()) ? file().resolve(link) : file().resolveSibling(link))
+            .normalize();
+    return target.startsWith(root) && Files.exists(target)
+        ? Optional.of(new Source(root, root.relativize(target).toString()))
+        : Optional.empty();
+  }
 
-    /// A page's own text, a list of links for a folder, or a code block for any other file.
-    String markdown() throws IOException {
-        if (Files.isDirectory(file())) {
-            return heading() + listing();
-        }
-        String text = Files.readString(file());
-        return isMarkdown() ? text : heading() + FENCE + "\n" + text.stripTrailing() + "\n" + FENCE;
+  /// A page's own text, a list of links for a folder, or a code block for any other file.
+  String markdown() throws IOException {
+    if (Files.isDirectory(file())) {
+      return heading() + listing();
     }
+    String text = Files.readString(file());
+    return isMarkdown() ? text : heading() + FENCE + "\n" + text.stripTrailing() + "\n" + FENCE;
+  }
 
-    private String heading() {
-        return "# `" + name + "`\n\n";
-    }
+  private String heading() {
+    return "# `" + name + "`\n\n";
+  }
 
-    private String listing() throws IOException {
-        try (Stream<Path> files = Files.list(file())) {
-            return files.map(each -> each.getFileName().toString())
-                    // Editors and file managers leave other files, which may not be text.
-                    .filter(each -> each.matches("\\w[\\w.-]*\\.(md|ya?ml|json)"))
-                    .sorted()
-                    .map(each -> "- [`" + each + "`](" + each + ")\n")
-                    .collect(Collectors.joining());
-        }
+  private String listing() throws IOException {
+    try (Stream<Path> files = Files.list(file())) {
+      return files
+          .map(each -> each.getFileName().toString())
+          // Editors and file managers leave other files, which may not be text.
+          .filter(each -> each.matches("\\w[\\w.-]*\\.(md|ya?ml|json)"))
+          .sorted()
+          .map(each -> "- [`" + each + "`](" + each + ")\n")
+          .collect(Collectors.joining());
     }
+  }
 }
