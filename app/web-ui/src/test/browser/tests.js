@@ -567,6 +567,12 @@ scenario("the manual is searched, and its links lead to their sections without a
   assert.ok(await page.$eval("main img", (image) => image.naturalWidth > 0));
 
   const field = page.getByRole("searchbox");
+  for (const [query, row] of [["--storage.path", "Data directory"], ["global.resolve_timeout", "How long an alert"]]) {
+    await field.fill(query);
+    await loads(field.press("Enter"));
+    await loads(page.locator("#results a").first().click());
+    await see("tr:target", row);
+  }
   await field.fill("TocsinPeerLost");
   await loads(field.press("Enter"));
   await loads(page.locator("#results a").first().click());

@@ -138,6 +138,9 @@ public final class Demo {
     if (!isGiven("--log.level")) {
       line.add("--log.level=warn");
     }
+    if (!isGiven("--web.enable-config-api") && !isGiven("--no-web.enable-config-api")) {
+      line.add("--web.enable-config-api");
+    }
     if (cluster) {
       line.add("--cluster.peer-name=demo-" + (member + 1));
       meshPorts.subList(0, member).forEach(port -> line.add("--cluster.peer=" + LOOPBACK + port));

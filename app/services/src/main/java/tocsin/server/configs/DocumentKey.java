@@ -79,6 +79,17 @@ public record DocumentKey(Tenant tenant, String namespace, String group)
     return tenant.filePrefix() + namespace;
   }
 
+  /// The key of a loaded group, if it is a stored one.
+  public static Optional<DocumentKey> ofLoaded(String file, String group) {
+    if (!file.startsWith(Tenant.SCHEME)) {
+      return Optional.empty();
+    }
+    String[] parts = file.substring(Tenant.SCHEME.length()).split("/", 2);
+    return parts.length < 2
+        ? Optional.empty()
+        : Optional.of(new DocumentKey(new Tenant(parts[0]), parts[1], group));
+  }
+
   /// A unique name for messages.
   @Override
   public String toString() {

@@ -142,7 +142,16 @@ final class Authenticator {
     if (config.authentication().configured()) {
       response.getHeaders().add(HttpHeader.WWW_AUTHENTICATE, "Bearer realm=\"Tocsin\"");
     }
-    return Reply.status(HttpStatus.UNAUTHORIZED_401);
+    boolean isForm =
+        fromExpiredPage
+            && request.getMethod().equals("POST")
+            && "navigate".equals(request.getHeaders().get("Sec-Fetch-Mode"));
+    return isForm
+        ? new Reply.Text(
+            HttpStatus.UNAUTHORIZED_401,
+            "Your login has ended, so nothing was saved. Go back to log in. The form will have your"
+                + " draft.")
+        : Reply.status(HttpStatus.UNAUTHORIZED_401);
   }
 
   private static boolean isPageLoad(Request request) {

@@ -26,7 +26,7 @@ public record RuleEditor(ConfigService configs, Trials trials, Replays replays) 
 
   /// The link to a group, or to a new one if it has no name. It always names the tenant, because
   /// the default depends on the role that a request needs.
-  static String link(Tenant tenant, String namespace, String group) {
+  public static String link(Tenant tenant, String namespace, String group) {
     return Link.to("rule-groups/edit")
         .with("tenant", tenant.toString())
         .with("namespace", namespace)

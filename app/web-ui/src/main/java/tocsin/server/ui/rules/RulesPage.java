@@ -29,11 +29,13 @@ import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.configs.DocumentKey;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.sources.SourceReport;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
+import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.page.Ago;
@@ -120,6 +122,7 @@ public final class RulesPage {
       List<Rule> rules,
       int count,
       String replay,
+      String editor,
       boolean shadow,
       boolean paused,
       List<Copy> copies) {
@@ -229,6 +232,9 @@ public final class RulesPage {
         view.rules().stream().map(rule -> rule(view, rule, now)).toList(),
         view.rules().size(),
         Link.to("rules/replay").with("file", file).toString(),
+        DocumentKey.ofLoaded(file, view.spec().name())
+            .map(key -> RuleEditor.link(key.tenant(), key.namespace(), key.group()))
+            .orElse(""),
         view.shadow(),
         view.spec().extensions().paused(),
         file.equals(view.spec().file())

@@ -54,7 +54,14 @@ public final class ReceiverPage {
   ///
   /// @param id identifies the outbox entry in forms
   record OutboxRow(
-      String id, String place, String state, String group, Ago since, int attempts, String cause) {}
+      String id,
+      String place,
+      String state,
+      String group,
+      Ago since,
+      boolean isRetried,
+      int attempts,
+      String cause) {}
 
   record Choice(String key, String text, boolean chosen) {}
 
@@ -220,6 +227,7 @@ public final class ReceiverPage {
         outboxEntry.state().word(),
         RouteText.group(entry.key().group()),
         Ago.of(outboxEntry.since(), now),
+        outboxEntry.state() == OutboxEntry.State.ASKED,
         outboxEntry.attempts(),
         outboxEntry.cause());
   }

@@ -22,8 +22,9 @@ function wordsOf(query) {
   return (meaningful.length ? meaningful : all).map(stem);
 }
 
-// Zero unless the section has every word.
-function score({ lower, weight }, words, phrase) {
+// Zero unless the section has every word. A definition is found only by its name, which may lack the keys above it.
+function score({ lower, weight, defines }, words, phrase) {
+  if (defines) return phrase === defines || defines.endsWith(`.${phrase}`) ? 100 : phrase.endsWith(`.${defines}`) ? 90 : 0;
   let sum = lower.heading === phrase ? 20 : lower.heading.includes(phrase) || (words.length > 1 && lower.text.includes(phrase)) ? 8 : 0;
   if (lower.heading === lower.page && words.every((word) => lower.page.includes(word))) sum += 3;
   for (const word of words) {

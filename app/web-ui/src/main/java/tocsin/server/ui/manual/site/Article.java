@@ -11,6 +11,7 @@ import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.commonmark.node.AbstractVisitor;
+import org.commonmark.node.Code;
 import org.commonmark.node.Heading;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
@@ -27,12 +28,16 @@ final class Article {
   private final Node document;
   private final List<Source> linked = new ArrayList<>();
   private final List<Section> sections = new ArrayList<>();
+  private final List<Definition> definitions = new ArrayList<>();
   private final IdentityHashMap<Node, String> anchors = new IdentityHashMap<>();
 
   /// A heading, and the plain text up to the next one.
   ///
   /// @param anchor the one that GitHub gives it, so that links work in both places
   record Section(int level, String heading, String anchor, StringBuilder text) {}
+
+  /// A row of a table in the reference that begins with a flag, key or other name.
+  record Definition(String name, String section, String anchor, String text) {}
 
   Article(Source source) throws IOException {
     this.source = source;
@@ -56,6 +61,10 @@ final class Article {
 
   List<Section> sections() {
     return sections;
+  }
+
+  List<Definition> definitions() {
+    return definitions;
   }
 
   String title() {
@@ -90,6 +99,21 @@ final class Article {
         sections.add(new Section(heading.getLevel(), text, anchor, new StringBuilder()));
       } else if (!sections.isEmpty()) {
         sections.getLast().text().append(text).append(' ');
+        if (block instanceof TableBlock && source.address().startsWith("reference/")) {
+          findDefinitions(block.getLastChild(), ids);
+        }
+      }
+    }
+  }
+
+  private void findDefinitions(Node body, IdGenerator ids) {
+    for (Node row = body.getFirstChild(); row != null; row = row.getNext()) {
+      if (row.getFirstChild().getFirstChild() instanceof Code name) {
+        String anchor = ids.generateId("row " + name.getLiteral());
+        anchors.put(row, anchor);
+        definitions.add(
+            new Definition(
+                name.getLiteral(), sections.getLast().heading(), anchor, PlainText.of(row)));
       }
     }
   }

@@ -90,6 +90,15 @@ final class Site {
             .put("heading", section.heading())
             .put("text", section.text().toString().strip());
       }
+      for (Article.Definition each : article.definitions()) {
+        index
+            .addObject()
+            .put("href", address + "#" + each.anchor())
+            .put("page", article.title())
+            .put("heading", each.section())
+            .put("defines", each.name())
+            .put("text", each.text());
+      }
     }
   }
 
