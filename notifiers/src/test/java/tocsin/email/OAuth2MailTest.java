@@ -105,7 +105,7 @@ final class OAuth2MailTest {
   void aFailingTokenServerIsRetriedAndRevealsNoSecret() throws Exception {
     provider.then(Sink.echo(400));
     assertThat(notifier("refresh_token: 1//private").send(SendRequest.first(FIRING)).toString())
-        .contains("TryLater", "cannot fetch token: 400")
+        .contains("Retryable", "cannot fetch token: 400")
         .doesNotContain("private", "hunter22");
   }
 

@@ -288,12 +288,12 @@ final class DegradationTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "msteams|200|Microsoft Teams endpoint returned HTTP error 429|TryLater",
+        "msteams|200|Microsoft Teams endpoint returned HTTP error 429|Retryable",
         "msteamsv2|200|Microsoft Teams endpoint returned HTTP error 403|Refused",
-        "sns|400|<Code>Throttling</Code>|TryLater",
+        "sns|400|<Code>Throttling</Code>|Retryable",
         "victorops|200|{\"result\":\"failure\"}|Refused",
-        "wechat|200|{\"errcode\":-1}|TryLater",
-        "wechat|200|{\"errcode\":40014,\"access_token\":\"t\"}|TryLater"
+        "wechat|200|{\"errcode\":-1}|Retryable",
+        "wechat|200|{\"errcode\":40014,\"access_token\":\"t\"}|Retryable"
       })
   void anErrorInTheBodyOverridesTheStatus(String name, int status, String body, String expected)
       throws Exception {

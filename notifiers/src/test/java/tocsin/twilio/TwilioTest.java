@@ -100,8 +100,8 @@ final class TwilioTest {
 
   @ParameterizedTest
   @CsvSource({
-    "429,20429,TryLater",
-    "500,20500,TryLater",
+    "429,20429,Retryable",
+    "500,20500,Retryable",
     "401,20003,Refused",
     "400,21211,Refused",
     "400,21610,Refused"
