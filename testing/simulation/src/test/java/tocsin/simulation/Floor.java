@@ -20,11 +20,11 @@ record Floor(Verdict verdict, PageTimes plain) {
 
   static final List<Faults> MODES = List.of(Faults.values());
 
-  private static final String HIDDEN = "pipeline.internal.late.hidden.HiddenIncidents#";
+  private static final String HIDDEN = "late.hidden.HiddenIncidents#";
 
   private static final LongFunction<PageTimes> PLAIN =
       new EmptiedMethodLoader(
-              "rules.internal.rewind.RewindQueue#mark",
+              "rules.rewind.RewindQueue#mark",
               HIDDEN + "ends",
               HIDDEN + "resolved",
               HIDDEN + "expired",

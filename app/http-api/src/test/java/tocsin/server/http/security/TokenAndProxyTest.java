@@ -52,7 +52,7 @@ class TokenAndProxyTest {
       assertThat(server.whoAmI("Authorization", wrong)).isEqualTo("Unauthorized");
     }
     assertThat(server.send("GET", "/metrics", BEARER).body())
-        .containsPattern("turned_away_total.reason=\"unauthorized\". [1-9]");
+        .containsPattern("rejected_total.reason=\"unauthorized\". [1-9]");
   }
 
   @Test
