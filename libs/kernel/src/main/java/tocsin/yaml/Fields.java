@@ -3,10 +3,12 @@ package tocsin.yaml;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -23,6 +25,7 @@ public final class Fields {
   private final Mapping mapping;
   private final Problems problems;
   private final Set<String> known = new LinkedHashSet<>();
+  private final Map<String, String> successors = new HashMap<>(0);
 
   private Fields(Mapping mapping, Problems problems) {
     this.mapping = mapping;
@@ -237,6 +240,10 @@ public final class Fields {
 
   private Problems.Problem unknown(String key, YamlNode.Entry entry, String what) {
     YamlNode value = entry.value();
+    if (successors.containsKey(key)) {
+      return new Problems.Problem(
+          value.file(), entry.line(), value.path(), "has been renamed to " + successors.get(key));
+    }
     String shown = Quotable.unknownKey(key, !value.isNull());
     String path = shown.equals(key) ? value.path() : mapping.path();
     String hint =
@@ -253,10 +260,8 @@ public final class Fields {
         value.file(), entry.line(), path, "unknown field \"" + shown + "\" in " + what + hint);
   }
 
-  /// Reports a key that has been replaced by another.
+  /// Makes [#done] name the successor of a key that no longer exists.
   public void renamed(String old, String current) {
-    if (node(old).isPresent()) {
-      problem(old, "has been renamed to " + current);
-    }
+    successors.put(old, current);
   }
 }

@@ -12,6 +12,8 @@ public final class ConfigException extends RuntimeException {
     NOT_FOUND(404),
     /// The document has changed since the version that the write was based on.
     CONFLICT(409),
+    /// A new document has the name of another.
+    TAKEN(409),
     /// The same request can succeed later.
     UNAVAILABLE(503);
 

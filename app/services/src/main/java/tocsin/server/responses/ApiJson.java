@@ -45,7 +45,8 @@ public final class ApiJson {
             .disable(StreamWriteFeature.AUTO_CLOSE_TARGET)
             // An aborted response must not look whole.
             .disable(StreamWriteFeature.AUTO_CLOSE_CONTENT);
-    for (Class<?> type : List.of(String.class, List.class, Iterable.class, Map.class)) {
+    for (Class<?> type :
+        List.of(String.class, List.class, Iterable.class, Map.class, Instant.class)) {
       mapper.withConfigOverride(
           type, each -> each.setSetterInfo(JsonSetter.Value.forValueNulls(Nulls.AS_EMPTY)));
     }
@@ -59,7 +60,7 @@ public final class ApiJson {
     }
 
     @Override
-    public Instant getNullValue(DeserializationContext context) {
+    public Instant getEmptyValue(DeserializationContext context) {
       return Instant.EPOCH;
     }
   }

@@ -90,4 +90,12 @@ class ApiJsonTest {
         .contains("\"2026-01-06\" : 1")
         .doesNotContain("before");
   }
+
+  record Period(Instant since, Optional<Instant> until) {}
+
+  @Test
+  void anOptionalTimeThatIsMissingStaysEmpty() throws Exception {
+    assertThat(ApiJson.MAPPER.readValue("{}", Period.class))
+        .isEqualTo(new Period(Instant.EPOCH, Optional.empty()));
+  }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -88,26 +89,34 @@ final class LibraryConsumerIT {
     assertThat(output).contains(example("text"));
   }
 
-  /// Links the artifacts of this build into the repository.
+  /// Copies the artifacts of this build into the repository.
   private void install() throws Exception {
     assertThat(ROOT.resolve(FLATTENED_POM)).as("the POM that mvn verify writes").exists();
     Document parent = parse(ROOT.resolve(FLATTENED_POM));
     String version = text(parent, "/project/version");
-    link(ROOT, version);
+    copy(ROOT, version);
     NodeList modules = parent.getElementsByTagName("module");
     for (int i = 0; i < modules.getLength(); i++) {
-      link(ROOT.resolve(modules.item(i).getTextContent()), version);
+      copy(ROOT.resolve(modules.item(i).getTextContent()), version);
     }
   }
 
-  /// Maven takes a link to a file that was not built for a missing artifact.
-  private void link(Path module, String version) throws Exception {
+  /// Maven does not take a link for an artifact.
+  private void copy(Path module, String version) throws Exception {
     String artifact = text(parse(module.resolve("pom.xml")), "/project/artifactId");
     Path folder = Files.createDirectories(repository.resolve("io/tocsin", artifact, version));
     String name = artifact + "-" + version;
-    Files.createSymbolicLink(folder.resolve(name + ".pom"), module.resolve(FLATTENED_POM));
-    Files.createSymbolicLink(
-        folder.resolve(name + ".jar"), module.resolve("target", name + ".jar"));
+    var files =
+        Map.of(
+            name + ".pom",
+            module.resolve(FLATTENED_POM),
+            name + ".jar",
+            module.resolve("target", name + ".jar"));
+    for (var file : files.entrySet()) {
+      if (Files.exists(file.getValue())) {
+        Files.copy(file.getValue(), folder.resolve(file.getKey()));
+      }
+    }
   }
 
   /// The repository of the running build, which has `org/assertj/assertj-core/VERSION/JAR`.

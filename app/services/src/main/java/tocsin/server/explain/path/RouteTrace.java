@@ -267,7 +267,8 @@ final class RouteTrace {
     if (parent.equals(path.route().receiver())) {
       return ", which has its parent's receiver";
     }
-    return path.routes().size() > 2 ? ", so its parent does not notify " + parent : "";
+    String despite = path.route().continues() ? ", even with continue: true" : "";
+    return path.routes().size() > 2 ? ", so its parent does not notify " + parent + despite : "";
   }
 
   /// The alert's values of the labels by which the children of a route choose. A value that no

@@ -192,7 +192,8 @@ public final class GroupEditorPage {
     // A new group may take the name of a deleted one.
     boolean free = draft.isNew() && history.content().isEmpty();
     if (draft.isNew() && !free) {
-      throw ConfigException.invalid(
+      throw new ConfigException(
+          ConfigException.Kind.TAKEN,
           "The name "
               + key.group()
               + " is taken by another group in this namespace. Choose another, or"

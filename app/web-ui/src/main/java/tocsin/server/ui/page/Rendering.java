@@ -151,7 +151,7 @@ public final class Rendering {
       }
       Optional<String> notice = Notice.of(headers.getCookies());
       return new Visit(
-          UUID.randomUUID().toString(),
+          UUID.randomUUID().toString().replace("-", ""),
           notice,
           notice.isPresent() || headers.getMediaType() != null);
     }
