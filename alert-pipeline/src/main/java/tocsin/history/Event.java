@@ -112,10 +112,12 @@ public record Event(
 
   /// Returns a copy that lists only one of its alerts.
   public Event only(Fingerprint alert) {
-    EventData own =
-        data instanceof EventData.Sent
-            ? new EventData.Sent(firing().contains(alert) ? 1 : 0)
-            : data;
+    return only(alert, firing().contains(alert));
+  }
+
+  /// The same for a caller that knows whether the alert is among the [#firing] ones.
+  public Event only(Fingerprint alert, boolean isFiring) {
+    EventData own = data instanceof EventData.Sent ? new EventData.Sent(isFiring ? 1 : 0) : data;
     return new Event(at, kind, List.of(alert), labels, group, receiver, detail, own, description);
   }
 
@@ -124,6 +126,11 @@ public record Event(
     return data instanceof EventData.Sent(int firing)
         ? alerts.subList(0, Math.clamp(firing, 0, alerts.size()))
         : alerts;
+  }
+
+  /// The alerts that a delivery reported as resolved.
+  public List<Fingerprint> resolved() {
+    return alerts.subList(firing().size(), alerts.size());
   }
 
   /// The receiver without its integration.

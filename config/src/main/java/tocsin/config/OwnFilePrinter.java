@@ -24,7 +24,7 @@ public final class OwnFilePrinter {
       words(
           """
           rule_files external_labels evaluation self_scrape outbox destinations silences scopes
-          storage otlp problems messages on_call.people on_call.schedules.NAME.rotations
+          event_senders.NAME.labels storage otlp problems messages on_call.people on_call.schedules.NAME.rotations
           on_call.schedules.NAME.notices on_call.heartbeats.NAME.labels shadow_rules.groups
           shadow_rules.live storages.write.queue_config alerting.alert_relabel_configs
           alerting.alertmanagers.alert_relabel_configs alerting.alertmanagers.relabel_configs
@@ -33,7 +33,8 @@ public final class OwnFilePrinter {
           """);
 
   /// The paths of mappings whose keys are the user's names.
-  private static final Set<String> NAMED = words("on_call.schedules on_call.heartbeats");
+  private static final Set<String> NAMED =
+      words("on_call.schedules on_call.heartbeats event_senders");
 
   private static final Set<String> KEYS =
       words(
@@ -42,7 +43,7 @@ public final class OwnFilePrinter {
           client_id cloud enable_http2 fallback folder follow_redirects google_iam heartbeats
           http_config http_sd_configs ignore_labels index insecure_skip_verify integration interval
           language location matchers max_pending max_samples_per_send max_version min_version
-          multi_tenant mustache name no_proxy oauth2 on_call own_pipeline
+          event_senders multi_tenant mustache name no_proxy oauth2 on_call own_pipeline
           partial_response path_prefix proxy_from_environment query read receiver refresh
           refresh_interval region sample_limit schedules scheme scopes server_name servers
           shadow_rules sigv4 storages timeout tls_config tolerance type user_agent write

@@ -15,6 +15,7 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.alert.AlarmText;
+import tocsin.alert.Places;
 import tocsin.integration.CommonLabels;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -194,7 +195,7 @@ final class AlertList {
     Entry oldest = Collections.min(shown, Comparator.comparing(each -> each.alert().startsAt()));
     blocks.addAll(state(oldest, extent.links(similar.sharedLinks()), Map.of()));
     Entry first = shown.getFirst();
-    trend(first, Places.text(first.labelsBeyond(ofKind)) + ":", trends).ifPresent(blocks::add);
+    trend(first, Lines.place(first.labelsBeyond(ofKind)) + ":", trends).ifPresent(blocks::add);
     return blocks;
   }
 
@@ -212,7 +213,7 @@ final class AlertList {
     if (own.has("severity") && !entry.isResolved()) {
       words.add(Headline.severity(entry));
     }
-    String place = Places.text(own);
+    String place = Lines.place(own);
     if (own.has(Labels.ALERT_NAME) || place.isEmpty()) {
       words.add(Lines.value(entry.name()) + (place.isEmpty() ? "" : " on " + place));
     } else {

@@ -61,7 +61,7 @@ record Entry(
               !isResolved && urgency == Urgency.ACKNOWLEDGED,
               labels,
               Severity.rank(labels.get("severity")),
-              Places.text(labels) + " " + labels));
+              Lines.place(labels) + " " + labels));
     }
     entries.sort(WORST_FIRST);
     return entries;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
+import tocsin.alert.Places;
 import tocsin.labels.Labels;
 
 /// Says how bad, what and where: `[CRITICAL] DiskFull on db1, db2 +3 in eu`.
@@ -98,7 +99,7 @@ final class Headline {
   }
 
   private static String place(Entry entry) {
-    return Places.text(
+    return Lines.place(
         Places.withoutExporter(entry.alert().labels())
             .filter(name ->
                 !name.equals("prometheus")

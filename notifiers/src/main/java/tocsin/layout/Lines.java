@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
+import tocsin.alert.Places;
 import tocsin.integration.TextLimit;
 import tocsin.labels.Labels;
 
@@ -47,6 +48,10 @@ final class Lines {
   /// A label's value, or a name.
   static String value(String text) {
     return one(text, MAX_VALUE);
+  }
+
+  static String place(Labels alert) {
+    return value(Places.text(alert));
   }
 
   static String labels(Labels labels) {

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.alert.Places;
 import tocsin.integration.CommonLabels;
 import tocsin.labels.Labels;
 
@@ -126,7 +127,7 @@ final class SimilarAlerts {
 
   /// The place, the labels that nothing else in the line names, the state, and the alert's text.
   private static String line(Labels labels, String state, List<String> text) {
-    String place = Places.text(labels);
+    String place = Lines.place(labels);
     String named = place + "\n" + String.join("\n", text);
     Labels unnamed =
         labels

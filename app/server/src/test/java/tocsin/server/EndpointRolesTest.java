@@ -46,11 +46,14 @@ class EndpointRolesTest {
       POST /actions/{action: acknowledge|silence} editor
       POST /alerts/{fingerprint}/acknowledgement editor
       POST /alerts/{fingerprint}/acknowledgement/end editor
+      POST /alerts/{fingerprint}/resolution editor
       POST /api/tocsin/v1/acks editor
       POST /api/tocsin/v1/backup admin
       POST /api/tocsin/v1/config/alertmanager/rollback admin
       POST /api/tocsin/v1/config/on-call/rollback admin
       POST /api/tocsin/v1/config/rules/rollback editor
+      POST /api/tocsin/v1/events viewer
+      POST /api/tocsin/v1/events/{fingerprint}/resolve editor
       POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
       POST /api/tocsin/v1/inbox editor
       POST /api/tocsin/v1/outbox/retry editor
@@ -96,6 +99,7 @@ class EndpointRolesTest {
       POST /silences/{id}/expire editor
       POST /silences/{id}/extend editor
       POST /uploaded-config admin
+      POST /v2/enqueue viewer
       POST /v2/heartbeats/{name: .+}/ping sender
       POST /{page: graph|query} viewer
       PUT /api/tocsin/v1/config/on-call admin

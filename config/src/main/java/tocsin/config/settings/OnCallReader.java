@@ -1,5 +1,6 @@
 package tocsin.config.settings;
 
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -110,7 +111,7 @@ public final class OnCallReader {
                 .problem(use.key(), "undefined receiver \"" + use.name() + "\" used in on_call"));
   }
 
-  private static <T> Map<String, T> named(
+  static <T> Map<String, T> named(
       Fields section,
       String key,
       String prefix,
@@ -209,13 +210,18 @@ public final class OnCallReader {
 
   /// Reads the labels of a notice, and adds the team's.
   private Labels labels(Fields fields, Set<String> reserved) {
+    return labels(fields, Sets.union(reserved, Set.of(Labels.ALERT_NAME)), scope);
+  }
+
+  /// Reads labels, of which Tocsin sets the reserved ones.
+  static Labels labels(Fields fields, Set<String> reserved, Optional<Scope> scope) {
     Map<String, String> written = fields.textMap("labels");
     for (String name : written.keySet()) {
       if (!LabelNames.isUtf8(name)) {
         fields.problem("labels", Quoting.quote(name) + " is not a valid label name");
         return Labels.EMPTY;
       }
-      if (name.equals(Labels.ALERT_NAME) || reserved.contains(name)) {
+      if (reserved.contains(name)) {
         fields.problem("labels", "the label " + Quoting.quote(name) + " is set by Tocsin");
       }
     }

@@ -60,7 +60,7 @@ record SecretToken(Secret secret) implements Token {
     } catch (IOException e) {
       LOG.atWarn()
           .addKeyValue("err", e.getMessage())
-          .log("A token of on_call is disabled until it is fixed");
+          .log("A token or key in tocsin.yml is disabled until it is fixed");
       return false;
     }
   }

@@ -11,6 +11,7 @@ import java.util.function.UnaryOperator;
 import tocsin.alertmanagers.Alerting;
 import tocsin.http.Destinations;
 import tocsin.labels.Labels;
+import tocsin.oncall.EventSender;
 import tocsin.oncall.OnCallConfig;
 import tocsin.outbox.DeliveryPolicies;
 import tocsin.problem.ProblemSettings;
@@ -42,6 +43,7 @@ public record Settings(
     Duration selfScrape,
     Outgoing outgoing,
     OnCallConfig onCall,
+    List<EventSender> eventSenders,
     ProblemSettings problems,
     Storages storages,
     Otlp otlp,
@@ -63,6 +65,7 @@ public record Settings(
           Duration.ofSeconds(15),
           Outgoing.DEFAULTS,
           OnCallConfig.NONE,
+          List.of(),
           ProblemSettings.DEFAULT,
           Storages.NONE,
           Otlp.DEFAULT,
@@ -142,6 +145,7 @@ public record Settings(
         selfScrape,
         outgoing,
         onCall,
+        eventSenders,
         problems,
         storages,
         otlp,

@@ -12,6 +12,7 @@ import tocsin.config.settings.Settings.Outgoing;
 import tocsin.config.variables.Variables;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
+import tocsin.oncall.EventSender;
 import tocsin.problem.ProblemSettings;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleSettings.Downtime;
@@ -59,6 +60,7 @@ final class SettingsReader {
             .map(SettingsReader::selfScrape)
             .orElse(Settings.DEFAULTS.selfScrape());
     OnCallReader onCall = OnCallReader.ofServer(top, folder);
+    List<EventSender> eventSenders = EventSendersReader.read(top, folder);
     ProblemsSection problems = ProblemsSection.read(top, ProblemSettings.DEFAULT);
     OutboxReader.Read outbox = OutboxReader.read(top, onCall);
     var outgoing =
@@ -88,6 +90,7 @@ final class SettingsReader {
         selfScrape,
         outgoing,
         onCall.config(Map.of()),
+        eventSenders,
         problems.settings(),
         storages,
         otlp,

@@ -25,6 +25,7 @@ import tocsin.server.cli.alert.AlertQuery;
 import tocsin.server.cli.alert.Explain;
 import tocsin.server.cli.alert.HistoryCommand;
 import tocsin.server.cli.alert.NoiseCommand;
+import tocsin.server.cli.alert.ResolveCommand;
 import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
 import tocsin.server.cli.cluster.ClusterMembers;
@@ -109,6 +110,7 @@ public final class Cli {
               g -> group(new RecurringQuery(g), new RecurringAdd(g), new RecurringDelete(g))),
           entry("replay", Replay::new),
           entry("restore", RestoreCommand::new),
+          entry("resolve", ResolveCommand::new),
           entry("retire", RetireCommand::new),
           entry("rules", Cli::rules),
           entry("shadow", g -> group(new ShadowReportCommand(g), new ShadowRulesCommand(g))),

@@ -447,6 +447,19 @@ paths:
         required: true
         content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {createdBy: {type: string}}}, example: {}}}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /alerts/{fingerprint}/resolution:
+    post:
+      summary: End an alert of an event sender
+      x-example-status: 404
+      requestBody:
+        required: true
+        content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {createdBy: {type: string}}}, example: {}}}
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /timeline:
+    get:
+      summary: The timeline of an incident
+      parameters: [{name: filter, in: query, description: Matchers, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
   /notebooks/text:
     post:
       summary: Preview Markdown

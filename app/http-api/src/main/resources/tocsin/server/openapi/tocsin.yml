@@ -368,8 +368,23 @@ paths:
         - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
         - {name: until, in: query, description: "The end", schema: {type: string}}
         - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
+        - {name: format, in: query, description: "CSV has one row for each alert of each event", schema: {type: string, enum: [json, csv]}}
       responses:
-        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}}}
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/EventPage"}}, text/csv: {schema: {type: string}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/history/timeline:
+    get:
+      summary: "Get the timeline of an incident"
+      description: "Oldest first, folded and without bookkeeping. Without `since`, it has the last incident of the matching alerts."
+      parameters:
+        - {name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}
+        - {name: fingerprint, in: query, description: An alert's fingerprint, schema: {type: string}}
+        - {name: receiver, in: query, description: A regular expression for the receiver's name, schema: {type: string}}
+        - {name: since, in: query, description: "The start: RFC 3339, a local time, or a duration before now", schema: {type: string}}
+        - {name: until, in: query, description: "The end", schema: {type: string}}
+        - {name: timeZone, in: query, description: "The zone of local times; defaults to UTC", schema: {type: string}}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [warnings, rows, markdown], properties: {warnings: {type: array, items: {type: string}}, markdown: {type: string}, rows: {type: array, items: {type: object, required: [at, lastAt, type, alerts, receiver, summary, count], properties: {at: {type: string, format: date-time}, lastAt: {type: string, format: date-time}, type: {type: string}, alerts: {type: string}, receiver: {type: string}, summary: {type: string}, count: {type: integer}}}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/noise:
     get:
@@ -389,12 +404,39 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: string}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /v2/enqueue:
+    post:
+      summary: Send an event in the format of PagerDuty's Events API v2
+      description: The `routing_key` of an entry in `event_senders` replaces the login. Repeat the event after status 429 or 5xx.
+      x-role: none
+      x-example-status: 400
+      requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {routing_key: KEY, event_action: resolve, dedup_key: shop}}}}
+      responses:
+        "202": {description: Stored, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, dedup_key: {type: string}}}}}}
+        default: {description: Not stored, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, errors: {type: array, items: {type: string}}}}}}}
+  /api/tocsin/v1/events:
+    post:
+      summary: Send the webhook of Alertmanager or Grafana
+      description: The key of an entry in `event_senders`, as a bearer token, replaces the login. The response names that entry.
+      x-role: none
+      x-example-status: 401
+      requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {alerts: [{status: firing, labels: {alertname: ShopDown}}]}}}}
+      responses:
+        "202": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/events/{fingerprint}/resolve:
+    post:
+      summary: End an alert of an event sender
+      x-example-status: 404
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/inbox:
     post:
       summary: Send a notification to the built-in receiver
-      description: The body is a webhook notification of at most 256 KiB.
+      description: The body is a webhook notification of at most 256 KiB. It is only shown, and pages nobody.
       requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {receiver: team, status: firing, alerts: []}}}}
-      responses: {"200": {description: OK}, default: {$ref: "#/components/responses/TocsinError"}}
+      responses: {"200": {description: OK, content: {text/plain: {schema: {type: string}}}}, default: {$ref: "#/components/responses/TocsinError"}}
     get:
       summary: List the last 100 notifications of the built-in receiver
       responses:
@@ -1105,6 +1147,9 @@ components:
         host: {type: string}
         alertName: {type: string}
         instance: {type: string}
+        place: {type: string, description: The labels that set the named alert apart}
+        firing: {type: array, items: {type: string}, description: The alerts that a delivery reported as firing}
+        resolved: {type: array, items: {type: string}, description: Those that it reported as resolved}
         summary: {type: string}
         at: {type: string, format: date-time}
         alerts: {type: array, items: {type: string}, description: Fingerprints}

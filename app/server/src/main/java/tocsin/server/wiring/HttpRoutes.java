@@ -52,6 +52,10 @@ import tocsin.server.api.configs.OnCallConfigResource;
 import tocsin.server.api.configs.RuleGroupsResource;
 import tocsin.server.api.configs.TenantRulesResource;
 import tocsin.server.api.configs.VersionsResource;
+import tocsin.server.api.events.EnqueueResource;
+import tocsin.server.api.events.EventAlerts;
+import tocsin.server.api.events.EventSenders;
+import tocsin.server.api.events.EventsResource;
 import tocsin.server.api.prometheus.AdminResource;
 import tocsin.server.api.prometheus.BlocksResource;
 import tocsin.server.api.prometheus.ExemplarsResource;
@@ -309,21 +313,29 @@ record HttpRoutes(
     return new ScopedAcks(new PipelineAckService(member.pipeline()));
   }
 
+  private AlertBounds alertBounds() {
+    Options.AlertSize size = options.alerts().size();
+    return new AlertBounds(
+        size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes());
+  }
+
+  private EventAlerts eventAlerts() {
+    return new EventAlerts(alerting(), acks(), alertBounds());
+  }
+
   private List<Object> alertmanagerApi() {
     Alerting alerting = alerting();
     ExplainService explain = explainService();
     var parser = new MatcherParser(options.matchers(), "api");
     Function<String, Matcher> matchers = parser::one;
     var metrics = new ApiMetrics(registry);
-    Options.AlertSize size = options.alerts().size();
     List<Object> pages = new ArrayList<>();
     pages.add(new AlertsResource(alerting, matchers));
     pages.add(
         new AlertPostHandler(
             alerting,
             parser::accepts,
-            new AlertBounds(
-                size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes()),
+            alertBounds(),
             member.pipeline().pipeline().pool(),
             metrics));
     pages.add(new GroupsResource(alerting, matchers));
@@ -336,6 +348,10 @@ record HttpRoutes(
         new SchedulesResource(member.pipeline().onCallHost().rosters(), member.pipeline().loop()));
     var heartbeats = new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
     pages.add(heartbeats);
+    var senders =
+        new EventSenders(() -> member.config().settings().eventSenders(), member.mesh()::isSettled);
+    pages.add(new EnqueueResource(senders, eventAlerts()));
+    pages.add(new EventsResource(senders, eventAlerts(), parser::accepts));
     pages.add(new SourcesResource(member.sources()::report));
     pages.add(new ProblemsResource(problems()));
     pages.add(new OpsgeniePingResource(heartbeats));
@@ -466,7 +482,8 @@ record HttpRoutes(
         member.teams(),
         this::teamNames,
         problems(),
-        console.submissions());
+        console.submissions(),
+        eventAlerts());
   }
 
   /// A sentence for each member that is missing.

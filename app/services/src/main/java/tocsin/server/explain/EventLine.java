@@ -15,6 +15,8 @@ import tocsin.labels.Fingerprint;
 /// An event as it is shown, or a run of equal ones.
 ///
 /// @param alert the one of its alerts that `alertName` and `instance` describe
+/// @param place the labels that set that alert apart
+/// @param status how a delivery reported its alerts, such as `firing`; otherwise empty
 /// @param summary the event's detail, with names in place of identifiers
 /// @param count the length of the run that `event` starts
 public record EventLine(
@@ -24,6 +26,8 @@ public record EventLine(
     Optional<Fingerprint> alert,
     String alertName,
     String instance,
+    String place,
+    String status,
     String summary,
     int count,
     Instant lastAt) {
@@ -99,6 +103,16 @@ public record EventLine(
     String hosts =
         List.of(host.split(", ", -1)).contains(next.host) ? host : host + ", " + next.host;
     return new EventLine(
-        event, member, hosts, alert, alertName, instance, next.summary, count + 1, next.lastAt);
+        event,
+        member,
+        hosts,
+        alert,
+        alertName,
+        instance,
+        place,
+        status,
+        next.summary,
+        count + 1,
+        next.lastAt);
   }
 }

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import tocsin.alert.Places;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
 import tocsin.history.EventData;
@@ -28,6 +30,8 @@ import tocsin.replica.Replication;
 /// Replaces the fingerprints, silence IDs and member names in some events with names that people
 /// know.
 final class EventNames {
+  private static final int MAX_NAMED = 3;
+
   private final EventStore history;
   private final Map<Fingerprint, Labels> labels = new HashMap<>();
   private final Map<String, String> silences = new HashMap<>();
@@ -47,6 +51,7 @@ final class EventNames {
     for (Event event : events) {
       subject.apply(event).ifPresent(alerts::add);
       inhibitor(event).ifPresent(alerts::add);
+      event.resolved().stream().limit(MAX_NAMED).forEach(alerts::add);
       remember(event.labels());
       if (event.kind() == Event.Kind.REFUSED && !event.alerts().isEmpty()) {
         labels.put(event.alerts().getFirst(), event.labels()); // they may be shortened
@@ -117,6 +122,26 @@ final class EventNames {
     };
   }
 
+  private String status(Event event) {
+    if (!(event.data() instanceof EventData.Sent)) {
+      return "";
+    }
+    List<Fingerprint> resolved = event.resolved();
+    if (resolved.isEmpty() || event.firing().isEmpty()) {
+      return resolved.isEmpty() ? "firing" : "resolved";
+    }
+    return resolved.stream()
+        .limit(MAX_NAMED)
+        .map(alert -> (name(alert) + " " + Places.of(labels(alert))).strip())
+        .collect(
+            Collectors.joining(
+                ", ",
+                event.firing().size() + " firing; resolved: ",
+                resolved.size() > MAX_NAMED
+                    ? " and " + (resolved.size() - MAX_NAMED) + " more"
+                    : ""));
+  }
+
   EventLine line(StoredEvent stored, Optional<Fingerprint> subject) {
     Event event = stored.event();
     return new EventLine(
@@ -126,6 +151,8 @@ final class EventNames {
         subject,
         subject.map(this::name).orElse(""),
         subject.map(this::labels).orElse(Labels.EMPTY).get("instance"),
+        Places.of(subject.map(this::labels).orElse(Labels.EMPTY)),
+        status(event),
         describe(event),
         1,
         event.at());

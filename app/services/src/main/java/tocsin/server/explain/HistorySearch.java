@@ -1,9 +1,11 @@
 package tocsin.server.explain;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +29,8 @@ import tocsin.server.explain.path.RoutingChanges;
 /// A search of the cluster's history, read page by page.
 public final class HistorySearch {
   private static final int MAX_MATCHING_ALERTS = 50_000;
+
+  private static final int MAX_BATCH = 10_000;
 
   /// Events, newest first.
   ///
@@ -133,6 +137,46 @@ public final class HistorySearch {
     return new Page(
         page.events().stream().map(each -> names.line(each, subject(each.event()))).toList(),
         page.next());
+  }
+
+  /// Receives an event that has been reduced to one of its alerts, with that alert's labels.
+  interface AlertVisitor {
+    void visit(EventLine line, Labels labels) throws IOException;
+  }
+
+  /// Visits each matching alert of each event of a page, and returns the next cursor.
+  String visitByAlert(String cursor, int limit, AlertVisitor visitor) throws IOException {
+    EventPage page = EventPage.read(source.history(), query, cursor, limit);
+    var batch = new ArrayList<StoredEvent>();
+    for (StoredEvent stored : page.events()) {
+      Event event = stored.event();
+      var firing = new HashSet<>(event.firing());
+      for (Fingerprint alert : event.alerts()) {
+        if (alerts.isEmpty() || alerts.get().contains(alert)) {
+          batch.add(
+              new StoredEvent(
+                  event.only(alert, firing.contains(alert)), stored.member(), stored.position()));
+        }
+      }
+      if (event.alerts().isEmpty()) {
+        batch.add(stored);
+      }
+      if (batch.size() >= MAX_BATCH) {
+        visit(batch, visitor);
+      }
+    }
+    visit(batch, visitor);
+    return page.next();
+  }
+
+  private void visit(List<StoredEvent> batch, AlertVisitor visitor) throws IOException {
+    var names =
+        new EventNames(source, batch.stream().map(StoredEvent::event).toList(), this::subject);
+    for (StoredEvent each : batch) {
+      Optional<Fingerprint> alert = subject(each.event());
+      visitor.visit(names.line(each, alert), alert.map(names::labels).orElse(Labels.EMPTY));
+    }
+    batch.clear();
   }
 
   private Optional<Fingerprint> subject(Event event) {

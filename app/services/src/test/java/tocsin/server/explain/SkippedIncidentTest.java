@@ -39,7 +39,7 @@ final class SkippedIncidentTest {
     List<EventLine> lines =
         Stream.of(SKIPPED, RECEIVED)
             .map(event ->
-                new EventLine(event, "a", "a", Optional.empty(), "", "", "", 1, event.at()))
+                new EventLine(event, "a", "a", Optional.empty(), "", "", "", "", "", 1, event.at()))
             .toList();
     assertThat(EventLine.fold(lines)).isEqualTo(lines);
   }

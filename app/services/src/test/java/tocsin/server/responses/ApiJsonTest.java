@@ -19,7 +19,9 @@ import tocsin.server.replay.ReplayReport;
 class ApiJsonTest {
   private static final Instant AT = Instant.parse("2026-01-06T03:00:00.120Z");
   private static final EventResponse EVENT =
-      new EventResponse(AT, "fired", "", "", "", "m", "", "", List.of(), Map.of(), "", "", "");
+      new EventResponse(
+          AT, "fired", "", "", "", "m", "", "", "", List.of(), List.of(), List.of(), Map.of(), "",
+          "", "");
 
   @Test
   void onlyOptionalFieldsAreOmittedWhenEmpty() throws Exception {

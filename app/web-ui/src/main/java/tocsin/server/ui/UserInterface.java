@@ -10,6 +10,7 @@ import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.events.EventAlerts;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.OutboxService;
@@ -31,12 +32,14 @@ import tocsin.server.ui.alerts.AlertPage;
 import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
+import tocsin.server.ui.alerts.ResolvePage;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.explain.AlertExplanationPage;
 import tocsin.server.ui.explain.ExplainPage;
 import tocsin.server.ui.explain.HistoryPage;
 import tocsin.server.ui.explain.NoisePage;
+import tocsin.server.ui.explain.TimelinePage;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 import tocsin.server.ui.manual.ManualPages;
@@ -102,7 +105,8 @@ public final class UserInterface {
       TeamStatus teams,
       Supplier<Optional<TeamPicker.Teams>> teamNames,
       ProblemService problems,
-      Submissions submissions) {}
+      Submissions submissions,
+      EventAlerts events) {}
 
   /// Creates the pages, with that of shadow mode for rules.
   public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
@@ -149,6 +153,7 @@ public final class UserInterface {
         new AlertsPage(finder, render),
         new AlertPage(snapshots, alertRules, render),
         new CompletionsResource(snapshots),
+        new ResolvePage(ports.events(), snapshots, render),
         new ActionPage(
             new MessageActions(ports.alerting(), ports.acks(), ports.routes()), snapshots, render),
         new AcksPage(ports.acks(), finder, render),
@@ -168,6 +173,7 @@ public final class UserInterface {
         new AlertExplanationPage(ports.explain(), render),
         new ExplainPage(ports.explain(), matchers, render),
         new HistoryPage(ports.explain().source(), matchers, render),
+        new TimelinePage(ports.explain().source(), matchers, render),
         new NoisePage(ports.explain().source(), render),
         new RoutesPage(ports.routes(), matchers, ports.explain().source(), render),
         new TeamsPage(ports.teams(), ports.alerting()::now, render),

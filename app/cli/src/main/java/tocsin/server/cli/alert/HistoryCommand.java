@@ -18,6 +18,7 @@ import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.EventPageResponse;
 import tocsin.server.responses.EventResponse;
+import tocsin.server.responses.TimelineResponse;
 
 /// `history`: lists or exports the cluster's events, fetching them page by page.
 @Command(name = "history", description = "List or export the alert history, newest first.")
@@ -57,6 +58,11 @@ public final class HistoryCommand implements Callable<Integer> {
   @Option(names = "--cursor", description = "Continue an earlier listing.")
   Optional<String> cursor = Optional.empty();
 
+  @Option(
+      names = "--timeline",
+      description = "Print the last incident of these alerts as Markdown, or all since --since.")
+  boolean timeline;
+
   @Parameters(arity = "0..*", description = "An alert name and matchers, or a fingerprint.")
   List<String> alerts = List.of();
 
@@ -72,6 +78,9 @@ public final class HistoryCommand implements Callable<Integer> {
       throw new CommandException("--limit: expected 0 or more, got " + limit);
     }
     var out = new ReportPrinter(globals, zone);
+    if (timeline) {
+      return printTimeline(out);
+    }
     var notes = new LinkedHashSet<String>();
     long wanted = limit == 0 ? Long.MAX_VALUE : limit;
     String next = cursor.orElse("");
@@ -101,15 +110,38 @@ public final class HistoryCommand implements Callable<Integer> {
     return 0;
   }
 
-  private JsonNode fetch(ReportPrinter times, String position, long count) {
+  private int printTimeline(ReportPrinter times) {
+    if (!types.isEmpty() || cursor.isPresent()) {
+      throw new CommandException("--timeline cannot be combined with --event or --cursor");
+    }
+    JsonNode response = globals.own().get("/history/timeline" + QueryString.of(search(times)));
+    if (globals.wantsJson()) {
+      globals.format().json(response);
+    } else {
+      globals.streams().out().print(TocsinApi.read(response, TimelineResponse.class).markdown());
+    }
+    return 0;
+  }
+
+  private List<Map.Entry<String, String>> search(ReportPrinter times) {
     var query = new ArrayList<>(AlertSelection.parameters(alerts, globals));
     since.ifPresent(time -> query.add(times.parameter("since", time)));
     until.ifPresent(time -> query.add(times.parameter("until", time)));
     receiver.ifPresent(name -> query.add(Map.entry("receiver", name)));
+    return query;
+  }
+
+  private JsonNode fetch(ReportPrinter times, String position, long count) {
+    List<Map.Entry<String, String>> query = search(times);
     types.forEach(type -> query.add(Map.entry("event", type)));
     query.add(Map.entry("cursor", position));
     query.add(Map.entry("limit", Long.toString(count)));
     return globals.own().get("/history/events" + QueryString.of(query));
+  }
+
+  private static String status(EventResponse event) {
+    String firing = event.firing().isEmpty() ? "" : event.firing().size() + " firing; ";
+    return firing + (event.resolved().isEmpty() ? "" : event.resolved().size() + " resolved; ");
   }
 
   private void printTable(Iterable<EventResponse> events, ReportPrinter out) {
@@ -117,7 +149,8 @@ public final class HistoryCommand implements Callable<Integer> {
     for (EventResponse event : events) {
       int others = event.alerts().size() - 1;
       String alert =
-          (event.alertName() + " " + event.instance()).strip()
+          (event.alertName() + " " + (event.place().isEmpty() ? event.instance() : event.place()))
+                  .strip()
               + (others > 0 ? " and " + others + " more" : "");
       table.line(
           out.date(event.at()),
@@ -125,7 +158,7 @@ public final class HistoryCommand implements Callable<Integer> {
           alert,
           event.receiver(),
           event.host(),
-          out.local(event.summary()));
+          status(event) + out.local(event.summary()));
       printed++;
     }
     table.print(globals.streams().out());

@@ -40,6 +40,17 @@ public record AlertBounds(int maxLabels, int maxNameBytes, int maxValueBytes, in
   /// An exceeded limit and its error message.
   record Excess(Bound bound, String message) {}
 
+  /// Shortens the text of an alert to these limits.
+  ///
+  /// @throws IllegalArgumentException if its labels exceed them
+  public Description fit(Description alert) {
+    excess(new Description(alert.labels(), Labels.EMPTY, ""))
+        .ifPresent(excess -> {
+          throw new IllegalArgumentException(excess.message());
+        });
+    return excess(alert).isPresent() ? AlertText.fit(alert, this) : alert;
+  }
+
   /// The first limit that an alert exceeds. Text is encoded only if it is long enough to exceed
   /// one.
   Optional<Excess> excess(Description alert) {

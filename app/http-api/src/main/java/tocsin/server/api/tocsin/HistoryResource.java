@@ -8,7 +8,11 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
+import jakarta.ws.rs.core.StreamingOutput;
 import jakarta.ws.rs.core.UriInfo;
+import java.io.BufferedWriter;
+import java.io.OutputStreamWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
@@ -17,12 +21,15 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
 import tocsin.server.explain.EventLine;
 import tocsin.server.explain.ExplainSource;
+import tocsin.server.explain.HistoryCsv;
 import tocsin.server.explain.HistorySearch;
+import tocsin.server.explain.IncidentTimeline;
 import tocsin.server.explain.Parameters;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.responses.EventPageResponse;
+import tocsin.server.responses.TimelineResponse;
 
 /// The cluster's alert history. [HistorySearch] defines the filters.
 @Path("/api/tocsin/v1/history")
@@ -82,10 +89,55 @@ public final class HistoryResource {
         parameters -> {
           parameters.requireOrderedRange();
           var search = new HistorySearch(source, parameters);
-          Response body = events(search, "", () -> allLines(search));
+          String format = parameters.text("format").isEmpty() ? "json" : parameters.text("format");
+          Response body =
+              switch (format) {
+                case "json" -> events(search, "", () -> allLines(search));
+                case "csv" -> csv(search);
+                default -> throw new IllegalArgumentException("format: expected json or csv");
+              };
           return Response.fromResponse(body)
-              .header("Content-Disposition", "attachment; filename=\"tocsin-history.json\"")
+              .header(
+                  "Content-Disposition", "attachment; filename=\"tocsin-history." + format + "\"")
               .build();
+        });
+  }
+
+  private static Response csv(HistorySearch search) {
+    StreamingOutput stream =
+        bytes -> {
+          var out = new BufferedWriter(new OutputStreamWriter(bytes, StandardCharsets.UTF_8));
+          HistoryCsv.write(search, out);
+          out.flush();
+        };
+    return Response.ok(stream, "text/csv; charset=utf-8")
+        .header("Cache-Control", "no-store")
+        .build();
+  }
+
+  /// The timeline of the alerts that match.
+  @GET
+  @Path("timeline")
+  public Response timeline(@Context UriInfo uri) throws InterruptedException {
+    return requests.handle(
+        uri,
+        parameters -> {
+          IncidentTimeline timeline = IncidentTimeline.of(source, parameters);
+          return JsonAnswer.of(
+              new TimelineResponse(
+                  timeline.warnings(),
+                  Lists.transform(
+                      timeline.rows(),
+                      row ->
+                          new TimelineResponse.Row(
+                              row.at(),
+                              row.lastAt(),
+                              row.type(),
+                              row.alerts(),
+                              row.receiver(),
+                              row.summary(),
+                              row.count())),
+                  timeline.markdown()));
         });
   }
 

@@ -81,7 +81,11 @@ public final class Inbox {
       throw RequestScope.refusal("the notification needs alerts, all within that scope");
     }
     loop.execute(() -> keep(notification));
-    return Response.ok().build();
+    return Response.ok(
+            "Shown on the receivers page, to try a configuration. This pages nobody: send alerts to"
+                + " /api/v2/alerts, or webhooks to /api/tocsin/v1/events.\n",
+            MediaType.TEXT_PLAIN_TYPE)
+        .build();
   }
 
   private static Response refusal(Response.Status status, String reason) {

@@ -2,6 +2,7 @@ package tocsin.server.http.security;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpStatus;
 import org.eclipse.jetty.server.Handler;
@@ -18,6 +19,10 @@ import tocsin.server.http.RouteTokens;
 
 /// Tries the configured authentication methods, and responds to requests that pass none.
 final class Authenticator {
+
+  /// These routes verify the key of an event sender themselves.
+  private static final Set<String> EVENT_ROUTES =
+      Set.of("POST /v2/enqueue", "POST /api/tocsin/v1/events");
 
   /// This route verifies Slack's signature itself.
   private static final String SLACK_ROUTE = "POST /api/tocsin/v1/slack/actions";
@@ -49,6 +54,9 @@ final class Authenticator {
     }
     if (TWILIO_ROUTE.equals(request.getMethod() + " " + path(request))) {
       return admit(request, new Caller("twilio", Role.VIEWER));
+    }
+    if (EVENT_ROUTES.contains(request.getMethod() + " " + path(request))) {
+      return admit(request, new Caller("events", Role.VIEWER));
     }
     Optional<Caller> byToken =
         routeTokens.authenticate(

@@ -48,6 +48,7 @@ import tocsin.server.responses.SilencePolicyResponse;
 import tocsin.server.responses.SourcesResponse;
 import tocsin.server.responses.StepsResponse;
 import tocsin.server.responses.TemplateDataResponse;
+import tocsin.server.responses.TimelineResponse;
 import tocsin.server.responses.VersionsResponse;
 
 /// Compares the OpenAPI description with the records that the server writes.
@@ -115,7 +116,9 @@ class ResponseSchemasTest {
           "GET heartbeats/{name}/ping",
           "POST heartbeats/{name}/ping",
           "PUT heartbeats/{name}/ping",
-          "PATCH heartbeats/{name}/ping" ->
+          "PATCH heartbeats/{name}/ping",
+          "POST events",
+          "POST events/{fingerprint}/resolve" ->
           NameResponse.class;
       case "GET problems" -> ProblemResponse[].class;
       case "POST problems/{id}/retire" -> ProblemResponse.class;
@@ -135,6 +138,7 @@ class ResponseSchemasTest {
       case "GET history" -> EventResponse[].class;
       case "GET history/events", "GET history/export" -> EventPageResponse.class;
       case "GET history/alerts" -> String[].class;
+      case "GET history/timeline" -> TimelineResponse.class;
       case "GET noise" -> NoiseResponse.class;
       case "GET inbox" -> InboxResponse[].class;
       case "GET outbox" -> OutboxEntryResponse[].class;

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tocsin.alert.Alert;
+import tocsin.server.api.events.EventAlerts;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
@@ -39,6 +40,7 @@ public final class AlertPage {
       Ago updated,
       Ago ends,
       boolean acknowledged,
+      boolean isEvent,
       String silenceHref,
       List<ReceiverLink> receivers,
       Optional<Graph> graph) {}
@@ -73,6 +75,7 @@ public final class AlertPage {
             Ago.of(alert.updatedAt(), snapshot.at()),
             Ago.of(alert.endsAt(), snapshot.at()),
             listed.ack().isPresent(),
+            EventAlerts.isEvent(alert.labels()),
             Link.to("silences/new").with("filter", AlertQuery.text(alert.labels())).toString(),
             listed.view().receivers().stream()
                 .distinct()

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Phrases;
 
 /// A group as one line of the alert list.
@@ -40,7 +41,11 @@ record GroupRow(
 
   /// The alerts of a group. Labels that they share are shown once.
   record Expanded(
-      List<AlertRow.Chip> sharedChips, List<AlertRow> rows, boolean truncated, String allHref) {}
+      List<AlertRow.Chip> sharedChips,
+      List<AlertRow> rows,
+      boolean truncated,
+      String allHref,
+      String timelineHref) {}
 
   static GroupRow of(AlertGroup group, Snapshot snapshot, AlertQuery query, List<String> open) {
     ListedAlert first = group.mostUrgent();
@@ -128,6 +133,7 @@ record GroupRow(
             .map(each -> AlertRow.of(each, snapshot, query, sharedNames))
             .toList(),
         group.alerts().size() > MAX_ROWS,
-        all.href());
+        all.href(),
+        Link.to("timeline").with("filter", AlertQuery.text(group.labels())).toString());
   }
 }

@@ -62,6 +62,8 @@ public final class HistoryPage {
       String newest,
       String older,
       String export,
+      String csv,
+      String timeline,
       String unfolded) {}
 
   @GET
@@ -93,7 +95,7 @@ public final class HistoryPage {
   }
 
   /// An error begins with the name of a parameter, which the form calls otherwise.
-  private static String withFieldNames(String error) {
+  static String withFieldNames(String error) {
     return error
         .replaceFirst("^since:", "From:")
         .replaceFirst("^until:", "To:")
@@ -120,6 +122,8 @@ public final class HistoryPage {
         newest,
         older,
         export.toString(),
+        export.with("format", "csv").toString(),
+        link("timeline", parameters).with("filter", parameters.text("filter")).toString(),
         selection.equals(MAIN) ? self(parameters, ALL).toString() : "");
   }
 

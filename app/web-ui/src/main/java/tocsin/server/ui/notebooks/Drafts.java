@@ -16,6 +16,7 @@ import tocsin.server.notebooks.Notebook.CellKind;
 import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.graph.Subexpressions;
 import tocsin.server.ui.page.Fields;
+import tocsin.text.MarkdownText;
 
 /// Builds notebooks that are not saved yet.
 final class Drafts {
@@ -95,14 +96,14 @@ final class Drafts {
   private static String describe(Alert alert, Instant fired) {
     var text =
         new StringBuilder(
-            "Fired at " + fired + ": " + Markdown.escape(alert.labels().toString()) + "\n");
+            "Fired at " + fired + ": " + MarkdownText.escape(alert.labels().toString()) + "\n");
     alert
         .annotations()
         .forEachLabel((name, value) ->
             text.append("\n- **")
-                .append(Markdown.escape(name))
+                .append(MarkdownText.escape(name))
                 .append("**: ")
-                .append(Markdown.escape(value)));
+                .append(MarkdownText.escape(value)));
     return text.toString();
   }
 }

@@ -41,11 +41,6 @@ final class Markdown {
     }
   }
 
-  /// Escapes text so that it renders as itself.
-  static String escape(String text) {
-    return text.replaceAll("[\\\\`*_\\[\\]<>#&]", "\\\\$0");
-  }
-
   private static Node parse(String text) {
     Node document = PARSER.parse(text);
     document.accept(

@@ -3,6 +3,7 @@ package tocsin.server.ui.notebooks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import tocsin.text.MarkdownText;
 
 class MarkdownTest {
   @Test
@@ -27,6 +28,7 @@ class MarkdownTest {
 
   @Test
   void escapedTextRendersAsItself() {
-    assertThat(Markdown.toHtml(Markdown.escape("# *a* [b](c)"))).isEqualTo("<p># *a* [b](c)</p>\n");
+    assertThat(Markdown.toHtml(MarkdownText.escape("# *a* [b](c)")))
+        .isEqualTo("<p># *a* [b](c)</p>\n");
   }
 }

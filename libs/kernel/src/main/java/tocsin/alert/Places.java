@@ -1,4 +1,4 @@
-package tocsin.layout;
+package tocsin.alert;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import tocsin.labels.Labels;
 
 /// Finds the thing that an alert is about among its labels.
-final class Places {
+public final class Places {
   /// The labels that name a thing, most specific first.
   private static final List<String> THINGS =
       List.of(
@@ -43,7 +43,7 @@ final class Places {
   private Places() {}
 
   /// The label that says best where an alert is; empty if only its name and severity remain.
-  static Optional<String> label(Labels labels) {
+  public static Optional<String> label(Labels labels) {
     return Stream.concat(PLACES.stream(), labels.toMap().keySet().stream())
         .filter(name -> !name.equals(Labels.ALERT_NAME) && !name.equals("severity"))
         .filter(labels::has)
@@ -51,16 +51,20 @@ final class Places {
   }
 
   /// The value of that label, after its name unless that is obvious; can be empty.
-  static String text(Labels labels) {
+  public static String text(Labels labels) {
     return label(labels)
         .map(name -> (PLACES.contains(name) ? "" : name + "=") + labels.get(name))
-        .map(Lines::value)
         .orElse("");
+  }
+
+  /// What sets an alert apart from others of its name, as the headline of a message says it.
+  public static String of(Labels alert) {
+    return text(withoutExporter(alert));
   }
 
   /// Removes the labels that say only how a series was scraped. In Kubernetes, a series about a
   /// node or a workload also has the labels of the pod that exports it.
-  static Labels withoutExporter(Labels labels) {
+  public static Labels withoutExporter(Labels labels) {
     Labels rest = labels.filter(name -> !isExporters(name, labels));
     boolean namesThing = THINGS.stream().anyMatch(rest::has);
     return namesThing && labels.get("job").contains(STATE_METRICS)
