@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tocsin.alert.Alert;
+import tocsin.alert.DirectAlerts;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.duration.Instants;
@@ -160,6 +161,9 @@ public final class Dispatcher implements AlertStore.Listener {
         byRoute.getOrDefault(route.key(), List.of()).stream()
             .filter(group -> isOf(group.id(), route))
             .forEach(group -> keep(group, route, held)));
+    before.values().stream()
+        .filter(group -> DirectAlerts.isDirect(group.labels()))
+        .forEach(group -> keep(group, group.route(), held));
     dependencies
         .alerts()
         .forEach(alert -> {

@@ -163,6 +163,8 @@ public record Event(
     ACKNOWLEDGED("acknowledged"),
     /// An acknowledgement was withdrawn.
     UNACKNOWLEDGED("unacknowledged"),
+    /// A responder added a note.
+    NOTE("note"),
     /// A notification was unnecessary, or was left to a peer.
     HELD("held"),
     /// A member started an attempt.

@@ -16,7 +16,7 @@ import tocsin.labels.Fingerprint;
 ///
 /// @param episode the start of that occurrence
 /// @param turn orders changes: a withdrawal beats its acknowledgement, and a new acknowledgement
-///   beats the withdrawal
+///   beats the withdrawal. It is [#JOINED] for an alert that has joined a taken group
 /// @param until when it expires, so that a forgotten alert pages again
 public record Acknowledgement(
     Instant episode,
@@ -26,6 +26,14 @@ public record Acknowledgement(
     Instant at,
     Instant until,
     boolean withdrawn) {
+  /// Lower than any other turn, so that whatever a person does wins.
+  static final int JOINED = -1;
+
+  /// Whether the alert has it only because it joined a group that its author had taken.
+  public boolean isJoined() {
+    return turn == JOINED;
+  }
+
   /// Whether it is in force for an alert.
   public boolean holds(Alert alert, Instant now) {
     return !withdrawn && !Instants.isFromFuture(at, now) && now.isBefore(until) && isFor(alert);
@@ -40,7 +48,7 @@ public record Acknowledgement(
   public String words() {
     return "by "
         + by
-        + " until "
+        + (isJoined() ? ", who has its group, until " : " until ")
         + until.truncatedTo(ChronoUnit.SECONDS)
         + (comment.isEmpty() ? "" : ": " + comment);
   }

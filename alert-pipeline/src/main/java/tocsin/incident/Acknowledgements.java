@@ -2,8 +2,10 @@ package tocsin.incident;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,12 @@ public final class Acknowledgements {
   private final EventLoop loop;
   private final Function<Fingerprint, @Nullable Alert> alerts;
 
+  /// A write to the map shows only once it is durable, but the flush that covers an alert must see
+  /// that at once.
+  private final Map<Fingerprint, Acknowledgement> joining = new HashMap<>();
+
+  private final List<BiConsumer<Fingerprint, Acknowledgement>> listeners = new ArrayList<>();
+
   /// Acknowledgements over the map of this member.
   ///
   /// @param alerts finds an alert that is known
@@ -43,17 +51,25 @@ public final class Acknowledgements {
     this.map = map;
     this.loop = loop;
     this.alerts = alerts;
-    listen((alert, ack) -> history.add(ack.event(alert, ack.at())));
+    map.watch((alert, _, after) ->
+        after.ifPresent(ack -> {
+          history.add(ack.event(alert, ack.at()));
+          listeners.forEach(listener -> listener.accept(alert, ack));
+        }));
   }
 
   /// Adds a listener for local and replicated changes.
   public void listen(BiConsumer<Fingerprint, Acknowledgement> listener) {
-    map.watch((alert, _, after) -> after.ifPresent(word -> listener.accept(alert, word)));
+    listeners.add(listener);
+  }
+
+  private Optional<Acknowledgement> known(Fingerprint id) {
+    return joining.containsKey(id) ? Optional.of(joining.get(id)) : map.get(id);
   }
 
   /// The one in force for an alert.
   public Optional<Acknowledgement> of(Alert alert) {
-    return map.get(alert.fingerprint()).filter(found -> found.holds(alert, loop.now()));
+    return known(alert.fingerprint()).filter(found -> found.holds(alert, loop.now()));
   }
 
   /// The oldest acknowledgement of these alerts, if each has one.
@@ -92,11 +108,46 @@ public final class Acknowledgements {
     Instant now = loop.now();
     Duration held = length.compareTo(LONGEST) < 0 ? length : LONGEST;
     Optional<Acknowledgement> known =
-        map.get(alert.fingerprint()).filter(found -> found.isFor(alert));
+        known(alert.fingerprint()).filter(found -> found.isFor(alert));
     Instant episode = known.map(Acknowledgement::episode).orElse(alert.startsAt());
     int turn = known.map(found -> found.turn() + 1).orElse(0);
     var made = new Acknowledgement(episode, turn, by, comment, now, now.plus(held), false);
     return map.put(alert.fingerprint(), made).thenApply(_ -> made);
+  }
+
+  /// Acknowledges an alert for the person who has taken its group.
+  void join(Alert alert, String by, String comment, Instant until) {
+    Fingerprint id = alert.fingerprint();
+    Instant episode = of(alert).map(Acknowledgement::episode).orElse(alert.startsAt());
+    var made =
+        new Acknowledgement(episode, Acknowledgement.JOINED, by, comment, loop.now(), until, false);
+    joining.put(id, made);
+    var _ =
+        map.put(id, made)
+            .whenComplete((_, _) -> {
+              joining.remove(id, made);
+              // If the disk has refused it, the alert's steps must go on.
+              listeners.forEach(listener -> listener.accept(id, made));
+            });
+  }
+
+  /// Whether an alert's acknowledgement, in force or not, is for joining a taken group.
+  boolean hasJoined(Fingerprint id) {
+    return known(id).filter(Acknowledgement::isJoined).isPresent();
+  }
+
+  /// Ends such an acknowledgement at a time, unless it ends sooner.
+  void limitJoined(Fingerprint id, Instant latest) {
+    alert(id)
+        .ifPresent(alert ->
+            of(alert)
+                .filter(ack -> ack.isJoined() && ack.until().isAfter(latest))
+                .ifPresent(ack -> join(alert, ack.by(), ack.comment(), latest)));
+  }
+
+  /// Whether this incident of an alert has or has had an acknowledgement.
+  boolean wasAnswered(Alert alert) {
+    return known(alert.fingerprint()).filter(found -> found.isFor(alert)).isPresent();
   }
 
   /// Withdraws an acknowledgement. Completes with whether there was one.
@@ -114,7 +165,7 @@ public final class Acknowledgements {
 
   /// When an alert's acknowledgement will end, or has ended.
   Optional<Instant> end(Fingerprint id) {
-    return map.get(id)
+    return known(id)
         .filter(ack -> !Instants.isFromFuture(ack.at(), loop.now()))
         .filter(ack ->
             ack.withdrawn()
@@ -138,6 +189,6 @@ public final class Acknowledgements {
   }
 
   private Optional<Acknowledgement> unended(Fingerprint id) {
-    return map.get(id).filter(ack -> !ack.withdrawn() && ack.until().isAfter(loop.now()));
+    return known(id).filter(ack -> !ack.withdrawn() && ack.until().isAfter(loop.now()));
   }
 }

@@ -1,5 +1,6 @@
 package tocsin.incident;
 
+import com.google.common.base.Suppliers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +247,11 @@ public final class Escalations {
         .map(since -> timers.start(alert, since));
   }
 
+  /// When the steps of a group's alerts would have started without any acknowledgement.
+  Map<Fingerprint, Instant> since(IncidentKey key) {
+    return timers.since(key);
+  }
+
   private Chain chain(IncidentKey key, Instant start) {
     return reach.of(key.receiver(), start, loop.now(), deliveries.apply(key.group()));
   }
@@ -256,6 +263,8 @@ public final class Escalations {
   private Function<Alert, List<Page>> duePages(IncidentKey key) {
     Instant now = loop.now();
     var byStart = new HashMap<Instant, List<Page>>();
+    Supplier<List<Page>> firstStep =
+        Suppliers.memoize(() -> reach.of(key.receiver(), now).due(now));
     return alert ->
         start(key, alert.fingerprint())
             .filter(start -> !alert.isResolved(now) && !start.isAfter(now))
@@ -266,7 +275,13 @@ public final class Escalations {
                         chain(key, start).due(now).stream()
                             .sorted(Comparator.comparing(Page::servedFrom).reversed())
                             .toList()))
-            .orElse(List.of());
+            .orElseGet(() -> isNewsForFirstStep(alert) ? firstStep.get() : List.of());
+  }
+
+  /// An alert that joins a taken group is still sent as new, to those who would get it at once.
+  private boolean isNewsForFirstStep(Alert alert) {
+    return !alert.isResolved(loop.now())
+        && acks.of(alert).filter(Acknowledgement::isJoined).isPresent();
   }
 
   /// The last time at which a step was due for a receiver. A notification from before then must be

@@ -43,7 +43,7 @@ public final class IncidentSchema implements MapSchema<IncidentKey, Incident> {
     return value.at().plus(retention);
   }
 
-  private static final class Keys implements Codec<IncidentKey> {
+  static final class Keys implements Codec<IncidentKey> {
     @Override
     public byte[] encode(IncidentKey key) {
       return new FieldWriter(VERSION).text(key.group()).text(key.receiver()).bytes();

@@ -170,7 +170,8 @@ final class StepTimers {
     var ended = new HashMap<Fingerprint, Instant>();
     since.forEach((id, first) -> {
       if (!flush.firing().contains(id) && hasEnded(id, first)) {
-        ended.put(id, start(id, first));
+        // Nobody has seen an alert that only joined a taken group.
+        ended.put(id, acks.hasJoined(id) ? first : start(id, first));
       }
     });
     since.keySet().removeAll(ended.keySet());
@@ -184,6 +185,7 @@ final class StepTimers {
                       oldest.getValue().isBefore(own) && hasStartedBy(id, latest)
                           ? oldest.getValue()
                           : own);
+                  since.forEach((id, first) -> acks.limitJoined(id, first.plus(Taking.WINDOW)));
                 }));
   }
 

@@ -19,7 +19,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherIndex;
-import tocsin.problem.AlarmLabels;
+import tocsin.problem.AlarmMutes;
 
 /// Applies inhibition rules. It keeps every firing source for each rule and each combination of
 /// `equal` values, so that one source resolving does not hide another. One alert of each [Cycle] is
@@ -109,7 +109,7 @@ public final class Inhibitor {
       List<String> equalValues = rule.common(target);
       Map<Fingerprint, Tracked> sources =
           (amongTargets ? alsoTargets : sourcesOnly).get(equalValues);
-      if (sources == null || sources.size() < MANY_SOURCES || AlarmLabels.isAlarm(target)) {
+      if (sources == null || sources.size() < MANY_SOURCES || AlarmMutes.hasExceptions(target)) {
         return firing(sources, target, now, exempt);
       }
       if (!now.equals(cachedAt)) {

@@ -14,6 +14,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
+import tocsin.alert.DirectAlerts;
 import tocsin.labels.Fingerprint;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
@@ -29,7 +30,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
   void flushed(Flush flush) {
     Route route = flush.route();
     String receiver = route.receiver();
-    if (!store.escalations().escalates(receiver)) {
+    if (!store.escalations().escalates(receiver) || DirectAlerts.isHandoff(flush.key())) {
       // It may have had steps, and may get them back.
       Instant now = store.loop().now();
       store

@@ -66,6 +66,10 @@ public record Integration(
     return new Integration(name, index, sendResolved, closesIncidents, muteAction, settings, other);
   }
 
+  Integration withoutResolutions() {
+    return new Integration(name, index, false, closesIncidents, muteAction, settings, notifier);
+  }
+
   /// A copy that gets the same notifications, and passes them to a substitute that has one target.
   public Integration sendingTo(Notifier substitute) {
     return with(new Substitute(substitute));

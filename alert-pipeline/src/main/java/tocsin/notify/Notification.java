@@ -25,6 +25,12 @@ public record Notification(
     Map<String, String> receiverData,
     String idempotencyKey) {
 
+  /// The annotation of each alert that says who has acknowledged alerts of the group.
+  public static final String RESPONDERS = "tocsin_responders";
+
+  /// The annotation of each alert with the group's latest note.
+  public static final String NOTE = "tocsin_note";
+
   /// Copies the collections.
   public Notification {
     alerts = List.copyOf(alerts);

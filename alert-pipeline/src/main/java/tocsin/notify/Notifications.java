@@ -94,7 +94,8 @@ public final class Notifications {
       Map<String, Receiver> receivers,
       Set<String> used,
       RouteLabels routeLabels,
-      DeliveryPolicies outbox) {}
+      DeliveryPolicies outbox,
+      Responses responses) {}
 
   /// Dependencies.
   ///
@@ -382,6 +383,8 @@ public final class Notifications {
     incidents.flushed(flush);
     // Record what is muted. Each attempt applies muting again.
     recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
+    // Acknowledge the alerts that have joined a taken group.
+    targets.rules().responses().cover(flush, () -> targets.escalating().of(flush));
     // Start, pass on and stop the timers of escalations.
     targets.escalating().flushed(flush);
     // Find the route's integrations, and those of the fallback and the steps that are due.

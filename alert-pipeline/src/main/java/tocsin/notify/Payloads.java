@@ -4,6 +4,7 @@ import com.google.common.hash.Hashing;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,9 +30,12 @@ final class Payloads {
       Plan.Send plan,
       boolean sendResolved,
       Optional<LogEntry> last,
-      RouteLabels renderer) {
+      Notifications.Rules rules) {
     Selection selection = plan.selection();
-    List<Alert> alerts = sendResolved ? selection.alerts() : selection.firingAlerts();
+    List<Alert> alerts =
+        annotated(
+            sendResolved ? selection.alerts() : selection.firingAlerts(),
+            rules.responses().annotations(flush));
     Map<String, String> data =
         plan.reason() == SendReason.FIRST
             ? Map.of()
@@ -49,7 +53,21 @@ final class Payloads {
                 selection.at(),
                 data,
                 idempotencyKey);
-    return labeled.apply(renderer.render(flush.route().labels(), labeled.apply(Labels.EMPTY)));
+    return labeled.apply(
+        rules.routeLabels().render(flush.route().labels(), labeled.apply(Labels.EMPTY)));
+  }
+
+  private static List<Alert> annotated(List<Alert> alerts, Labels added) {
+    if (added.isEmpty()) {
+      return alerts;
+    }
+    return alerts.stream()
+        .map(alert -> {
+          var annotations = new HashMap<>(alert.annotations().toMap());
+          annotations.putAll(added.toMap());
+          return alert.annotated(Labels.of(annotations));
+        })
+        .toList();
   }
 
   /// Combines the notifications of several groups, with the firing alerts first.

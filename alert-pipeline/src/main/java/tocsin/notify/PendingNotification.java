@@ -315,6 +315,6 @@ final class PendingNotification {
         plan,
         integration.sendResolved(),
         store.log().last(key),
-        targets.rules().routeLabels());
+        targets.rules());
   }
 }

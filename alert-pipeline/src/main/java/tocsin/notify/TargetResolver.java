@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tocsin.alert.Alert;
+import tocsin.alert.DirectAlerts;
 import tocsin.incident.IncidentKey;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.Page;
@@ -157,6 +158,7 @@ final class TargetResolver {
 
   List<DeliveryTarget> fallbacks(String group, String receiver) {
     return fallback(receiver)
+        .filter(_ -> !DirectAlerts.isHandoff(group))
         .map(fallback -> integrations(group, fallback.receiver(), new DeliveryTarget.Fallback()))
         .orElse(List.of());
   }
@@ -171,6 +173,7 @@ final class TargetResolver {
     return found == null
         ? List.of()
         : found.integrations().stream()
+            .map(each -> DirectAlerts.isHandoff(group) ? each.withoutResolutions() : each)
             .map(each -> new DeliveryTarget(each.key(group, receiver), each, role))
             .toList();
   }

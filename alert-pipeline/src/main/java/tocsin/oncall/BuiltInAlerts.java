@@ -74,7 +74,7 @@ public final class BuiltInAlerts {
   }
 
   /// Raises a notice about an event. It ends by itself.
-  void announce(Labels labels, Labels annotations) {
+  public void announce(Labels labels, Labels annotations) {
     store(labels, annotations, loop.now(), loop.now().plus(flushDelay.apply(labels)).plus(MARGIN));
   }
 

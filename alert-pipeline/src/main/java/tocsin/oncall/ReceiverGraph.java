@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import tocsin.labels.Scope;
@@ -67,6 +70,16 @@ public final class ReceiverGraph {
   /// @param start when its steps started, or will start again
   public Chain of(String receiver, Instant start, Instant now, Deliveries deliveries) {
     return Paging.chain(this, receiver, start, now, deliveries);
+  }
+
+  /// Who is on call at a time, by the schedules that a receiver's steps lead to.
+  public SortedMap<String, SortedSet<String>> onCall(String receiver, Instant at) {
+    var people = new TreeMap<String, SortedSet<String>>();
+    for (String schedule : of(receiver, at).schedules()) {
+      roster(schedule)
+          .ifPresent(roster -> people.put(schedule, new TreeSet<>(roster.at(at).keySet())));
+    }
+    return people;
   }
 
   /// The names of all receivers.

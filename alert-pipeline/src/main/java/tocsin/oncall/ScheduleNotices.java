@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import tocsin.labels.Labels;
@@ -41,6 +42,7 @@ public final class ScheduleNotices {
   /// By schedule, as of the last check.
   private Map<String, Seen> seen = Map.of();
 
+  private BiConsumer<Schedule, Person> newcomers = (_, _) -> {};
   private boolean started;
   private boolean checking;
 
@@ -57,6 +59,11 @@ public final class ScheduleNotices {
     this.loop = loop;
     this.rosters = rosters;
     this.notices = notices;
+  }
+
+  /// Sets the listener for each person whose shift has just begun.
+  public void onHandoff(BiConsumer<Schedule, Person> listener) {
+    newcomers = listener;
   }
 
   /// Begins to check, once the state of peers has arrived.
@@ -139,6 +146,10 @@ public final class ScheduleNotices {
       }
       people.forEach(person -> notices.announce(labels.with(PERSON, person), annotations));
     }
+    people.stream()
+        .filter(name -> before.isPresent() && !before.get().contains(name))
+        .flatMap(name -> schedule.find(name).stream())
+        .forEach(person -> newcomers.accept(schedule, person));
     var _ = announced.put(schedule.name(), new AnnouncedSchema.Entry(people, loop.now()));
   }
 

@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
+import tocsin.alert.DirectAlerts;
 import tocsin.alerts.AlertLimits;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
@@ -32,6 +33,8 @@ import tocsin.history.Recorder;
 import tocsin.history.RejectionRecorder;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Escalations;
+import tocsin.incident.Notes;
+import tocsin.incident.TakenGroups;
 import tocsin.incident.continuity.Outages;
 import tocsin.inhibit.CycleChoices;
 import tocsin.inhibit.InhibitRule;
@@ -86,6 +89,8 @@ public final class AlertPipeline {
   private final NotificationLog log;
   private final Acknowledgements acks;
   private final Escalations escalations;
+  private final Responders responders;
+  private final PagesByHand pages;
   private final Rosters rosters;
   private final Receipts receipts;
   private final SenderReadiness readiness;
@@ -156,6 +161,14 @@ public final class AlertPipeline {
     acks = new Acknowledgements(maps.acks(), loop, alerts::get, recorder);
     rosters = new Rosters(maps.overrides(), loop::now, dependencies.ids());
     escalations = new Escalations(maps.incidents(), acks, rosters, newReach(), loop);
+    responders =
+        new Responders(
+            new Responders.Dependencies(
+                loop, dependencies.ids(), alerts::get, this::groupsOf, this::membersOf),
+            acks,
+            new Notes(maps.notes(), loop::now, recorder),
+            new TakenGroups(maps.takings(), escalations, rosters, loop, this::groupsOf));
+    pages = new PagesByHand(this, acks, loop, dependencies.ids());
     receipts = new Receipts(maps.receipts(), loop, recorder, registry);
     readiness = new SenderReadiness(dependencies.peers(), maps.shifts(), loop, config.route());
     choices = new CycleChoices(maps.choices(), loop::now);
@@ -204,6 +217,16 @@ public final class AlertPipeline {
   private ReceiverGraph newReach() {
     return new ReceiverGraph(
         ConfiguredReach.integrations(config.receivers()), config.outbox(), onCall, rosters::get);
+  }
+
+  private List<TakenGroups.Group> groupsOf(Alert alert) {
+    return config.route().match(alert.labels()).stream()
+        .map(route -> new TakenGroups.Group(notifications.groupKey(route, alert), route))
+        .toList();
+  }
+
+  private List<Alert> membersOf(Route route, Alert alert) {
+    return dispatcher.groupOf(route, alert).map(Dispatcher.Snapshot::alerts).orElse(List.of());
   }
 
   private ReceiverGraph reach() {
@@ -384,6 +407,7 @@ public final class AlertPipeline {
     dispatcher.revive(unfinished, needsResolution);
     notifications.open();
     late.open();
+    responders.takenGroups().open();
     escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
   }
 
@@ -469,7 +493,8 @@ public final class AlertPipeline {
         late.muting(
             List.of(
                 inhibition(inhibitor), calendar.activeTimes(), calendar.muteTimes(), silencing()));
-    return new Notifications.Rules(muting, receivers, used, config.routeLabels(), config.outbox());
+    return new Notifications.Rules(
+        muting, receivers, used, config.routeLabels(), config.outbox(), responders);
   }
 
   private static MuteStage inhibition(Inhibitor by) {
@@ -548,19 +573,20 @@ public final class AlertPipeline {
     isolation.posted();
 
     posted.forEach(arrivals);
-    return alerts.put(posted);
+    return alerts.put(DirectAlerts.routed(posted));
   }
 
   /// Like [#put], for the alerts that this member raises about heartbeats, schedules, silences and
   /// problems. Unlike a post, these are no sign that senders can reach this member.
-  CompletableFuture<Integer> putNotices(List<Alert> notices) {
+  public CompletableFuture<Integer> putNotices(List<Alert> notices) {
     return alerts.put(notices);
   }
 
   /// Like [#put], for the alerts of Tocsin's rules. The history marks them, so that a replay
   /// evaluates their rules instead of posting them again.
   public CompletableFuture<Integer> putFromRules(List<Alert> sent) {
-    List<Alert> raised = sent.stream().filter(each -> !alerts.isOutdated(each)).toList();
+    List<Alert> raised =
+        DirectAlerts.routed(sent).stream().filter(each -> !alerts.isOutdated(each)).toList();
     return store(late.raised(raised, arrivals));
   }
 
@@ -569,21 +595,21 @@ public final class AlertPipeline {
   ///
   /// @param ended each with the end that it would get
   public void hold(List<Alert> ended) {
-    ended.forEach(late::hold);
+    DirectAlerts.routed(ended).forEach(late::hold);
   }
 
   /// Announces that these alerts, which fire or are held, have fired at times when rules did not
   /// send them as firing. Each goes to the routes that would have notified it since its start, even
   /// if it is muted or held now.
   public void foundLate(List<Alert> open) {
-    open.forEach(late::foundLate);
+    DirectAlerts.routed(open).forEach(late::foundLate);
   }
 
   /// Announces when alerts really fired, so that they inhibit past incidents only for that time.
   ///
   /// @param incidents all recent ones of each alert, oldest first. Only the last can be firing
   public void rewound(List<Alert> incidents) {
-    late.rewound(incidents);
+    late.rewound(DirectAlerts.routed(incidents));
   }
 
   /// Handles an alert that fires again after its resolution was held. On routes that have not
@@ -609,7 +635,7 @@ public final class AlertPipeline {
   /// @param incidents resolved alerts with their original times. For one label set, they come after
   ///   the resolution of the previous incident and before the alert that still fires
   public CompletableFuture<Integer> putMissed(List<Alert> incidents) {
-    return store(late.missed(incidents));
+    return store(late.missed(DirectAlerts.routed(incidents)));
   }
 
   private CompletableFuture<Integer> store(LateAlerts.Admitted admitted) {
@@ -655,6 +681,16 @@ public final class AlertPipeline {
   /// The acknowledgements.
   public Acknowledgements acks() {
     return acks;
+  }
+
+  /// Taken groups and notes.
+  public Responders responders() {
+    return responders;
+  }
+
+  /// The pages that people send.
+  public PagesByHand pages() {
+    return pages;
   }
 
   /// What schedules, heartbeats and problems need of the pipeline.
@@ -712,7 +748,8 @@ public final class AlertPipeline {
 
   /// Applies what recipients reply to calls and messages.
   public Replies replies() {
-    return new Replies(receipts, acks, alerts::get, escalations::personOf, loop::now);
+    return new Replies(
+        receipts, acks, responders.takenGroups(), alerts::get, escalations::personOf, loop::now);
   }
 
   /// The silences.

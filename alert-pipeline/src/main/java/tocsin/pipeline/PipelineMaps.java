@@ -13,6 +13,9 @@ import tocsin.incident.Acknowledgement;
 import tocsin.incident.Incident;
 import tocsin.incident.IncidentKey;
 import tocsin.incident.IncidentSchema;
+import tocsin.incident.Note;
+import tocsin.incident.NoteSchema;
+import tocsin.incident.TakingSchema;
 import tocsin.incident.continuity.UptimeSchema;
 import tocsin.inhibit.ChoiceSchema;
 import tocsin.labels.Fingerprint;
@@ -54,7 +57,9 @@ record PipelineMaps(
     ReplicatedMap<Fingerprint, ChoiceSchema.Choice> choices,
     ReplicatedMap<Instant, UptimeSchema.Period> uptime,
     ReplicatedMap<GroupKey, GroupState> groups,
-    ReplicatedMap<LogKey, Notification> deferred) {
+    ReplicatedMap<LogKey, Notification> deferred,
+    ReplicatedMap<IncidentKey, TakingSchema.Entry> takings,
+    ReplicatedMap<String, Note> notes) {
   static PipelineMaps open(
       Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
     return new PipelineMaps(
@@ -72,6 +77,8 @@ record PipelineMaps(
         replication.open(new ChoiceSchema(), loop),
         replication.open(new UptimeSchema(), loop),
         replication.open(new GroupSchema(), loop),
-        replication.open(new DeferredSchema(), loop));
+        replication.open(new DeferredSchema(), loop),
+        replication.open(new TakingSchema(), loop),
+        replication.open(new NoteSchema(), loop));
   }
 }

@@ -1,11 +1,12 @@
 package tocsin.problem;
 
 import java.util.List;
+import tocsin.alert.DirectAlerts;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 
 /// The exceptions that silences and inhibition rules make for alarms. Users wrote both without
-/// alarms in mind.
+/// alarms in mind. They do not apply at all to [DirectAlerts].
 public final class AlarmMutes {
   private AlarmMutes() {}
 
@@ -15,12 +16,17 @@ public final class AlarmMutes {
   /// long silence would be muted by that very silence.
   public static boolean bypassesSilence(Labels alert, List<Matcher> silence) {
     if (!AlarmLabels.isLastResort(alert)) {
-      return false;
+      return DirectAlerts.isDirect(alert);
     }
     if (alert.get(Labels.ALERT_NAME).equals(ProblemKind.LONG_SILENCE.alarmName())) {
       return !AlarmLabels.names(silence, Labels.ALERT_NAME);
     }
     return areOnSeverity(silence);
+  }
+
+  /// Whether [#inhibits] can tell a target from others that a rule matches.
+  public static boolean hasExceptions(Labels target) {
+    return AlarmLabels.isAlarm(target) || DirectAlerts.isDirect(target);
   }
 
   /// Whether an inhibition rule that matches two alerts applies to them.
@@ -29,6 +35,9 @@ public final class AlarmMutes {
   /// warning" mutes no alarm, because its source may be the very page that was lost.
   public static boolean inhibits(
       Labels from, List<Matcher> source, Labels to, List<Matcher> target) {
+    if (DirectAlerts.isDirect(from) || DirectAlerts.isDirect(to)) {
+      return false;
+    }
     if (AlarmLabels.isAlarm(from) && !namesAsSource(source, from)) {
       return false;
     }

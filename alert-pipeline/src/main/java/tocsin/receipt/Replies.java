@@ -2,6 +2,7 @@ package tocsin.receipt;
 
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgements;
+import tocsin.incident.TakenGroups;
 import tocsin.incident.continuity.Continuity;
 import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
@@ -23,6 +25,7 @@ import tocsin.outbox.IntegrationId;
 public record Replies(
     Receipts receipts,
     Acknowledgements acks,
+    TakenGroups groups,
     Function<Fingerprint, @Nullable Alert> alerts,
     UnaryOperator<String> author,
     InstantSource clock) {
@@ -49,7 +52,8 @@ public record Replies(
         .orElseGet(() -> CompletableFuture.completedFuture(Result.UNKNOWN));
   }
 
-  /// Acknowledges the occurrences that a request had, and keeps the acknowledgements of others.
+  /// Takes the occurrences that a request had, with their groups, and keeps the acknowledgements of
+  /// others.
   public CompletionStage<Result> acknowledge(Receipt receipt, String comment) {
     if (receipt.state() == Receipt.State.ACKNOWLEDGED) {
       return CompletableFuture.completedFuture(Result.REPEATED);
@@ -61,13 +65,8 @@ public record Replies(
             .filter(alert -> !Continuity.isNew(alert, receipt.newestStart(), Evidence.ACKNOWLEDGED))
             .toList();
     String by = author.apply(receipt.place().receiver());
-    CompletableFuture<?>[] writes =
-        firing.stream()
-            .filter(alert -> acks.of(alert).isEmpty())
-            .map(alert ->
-                acks.put(alert, by, comment, Acknowledgements.STANDARD).toCompletableFuture())
-            .toArray(CompletableFuture<?>[]::new);
-    return CompletableFuture.allOf(writes)
+    return groups
+        .take(firing, by, comment, Acknowledgements.STANDARD, Optional.empty())
         .thenApply(_ -> {
           receipts.end(
               receipt.key(),

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tocsin.alert.DirectAlerts;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -119,8 +120,11 @@ public final class Route {
 
   /// The routes that an alert matches, depth first. The search stops at the first matching child
   /// unless it has `continue`. The result is this node if no child matches, and empty if this node
-  /// does not match.
+  /// does not match. The [DirectAlerts] have routes of their own.
   public List<Route> match(Labels alert) {
+    if (DirectAlerts.isDirect(alert)) {
+      return List.of(DirectRoutes.of(alert));
+    }
     var reached = new ArrayList<Route>(2);
     match(alert, reached);
     return reached;

@@ -34,6 +34,7 @@ import tocsin.pipeline.World.Member;
 import tocsin.problem.ProblemSettings;
 import tocsin.problem.detect.AlarmOutlet;
 import tocsin.problem.detect.ProblemMonitor;
+import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 
@@ -56,6 +57,7 @@ final class OnCallWorld {
   final List<Sent> delivered = new ArrayList<>();
   Optional<DeliveryPolicy.Fallback> defaultFallback = Optional.empty();
   List<RouteSpec> routes = List.of();
+  String groupBy = "alertname";
   Duration shift = Duration.ofDays(7);
   private final Map<Member, ProblemMonitor> failures = new HashMap<>();
 
@@ -211,11 +213,18 @@ final class OnCallWorld {
     fallbacks.forEach((name, to) -> policies.put(name, policy(Optional.of(to))));
     return new PipelineConfig(
         Route.tree(
-            World.groupedByName(
+            new RouteSpec(
+                Optional.of("pager"),
+                List.of(),
+                false,
+                Optional.of(GroupBy.names(groupBy)),
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                children.toArray(RouteSpec[]::new))),
+                List.of(),
+                List.of(),
+                Map.of(),
+                children)),
         names.stream()
             .map(name -> new Receiver(name, empty.contains(name) ? List.of() : integrations))
             .toList(),

@@ -10,6 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tocsin.labels.Labels;
+import tocsin.notify.Notification;
 
 /// Annotations as texts and links. Each annotation becomes one of the two.
 ///
@@ -17,6 +18,9 @@ import tocsin.labels.Labels;
 record Annotations(SequencedMap<String, List<String>> texts, List<Link> links) {
   /// These need no name before their text.
   private static final List<String> MAIN = List.of("summary", "title", "description", "message");
+
+  /// Every alert has these, and the message shows them once.
+  static final List<String> OF_GROUP = List.of(Notification.RESPONDERS, Notification.NOTE);
 
   private static final List<String> RUNBOOKS =
       List.of("runbook_url", "runbook", "playbook_url", "playbook");
@@ -53,6 +57,7 @@ record Annotations(SequencedMap<String, List<String>> texts, List<Link> links) {
     return Stream.of(MAIN, RUNBOOKS, DASHBOARDS, annotations.toMap().keySet())
         .flatMap(Collection::stream)
         .filter(name -> annotations.has(name) && !name.startsWith("__"))
+        .filter(name -> !OF_GROUP.contains(name))
         .distinct()
         .toList();
   }

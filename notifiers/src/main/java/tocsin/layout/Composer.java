@@ -5,9 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import tocsin.integration.AlertReference;
 import tocsin.integration.Urls;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 import tocsin.notify.SendContext;
 import tocsin.notify.SendRequest;
@@ -95,6 +97,13 @@ final class Composer {
 
   private Message message(Extent extent, Map<Fingerprint, Trend> trends) {
     var blocks = new ArrayList<>(list.blocks(extent, trends));
+    Labels first = entries.getFirst().alert().annotations();
+    Stream.of(
+            first.find(Notification.RESPONDERS),
+            first.find(Notification.NOTE).map("Note by "::concat))
+        .flatMap(Optional::stream)
+        .forEach(
+            text -> blocks.add(new Block(Block.Style.TEXT, Lines.one(text, extent.maxText()))));
     int elsewhere = context.firingElsewhere();
     if (elsewhere > 0) {
       blocks.add(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import tocsin.alert.Alert;
+import tocsin.alert.Places;
 import tocsin.alert.Severity;
 import tocsin.duration.DurationText;
 import tocsin.integration.CommonLabels;

@@ -56,8 +56,10 @@ class EndpointRolesTest {
       POST /api/tocsin/v1/events/{fingerprint}/resolve editor
       POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
       POST /api/tocsin/v1/inbox editor
+      POST /api/tocsin/v1/notes editor
       POST /api/tocsin/v1/outbox/retry editor
       POST /api/tocsin/v1/outbox/{id}/retry editor
+      POST /api/tocsin/v1/pages editor
       POST /api/tocsin/v1/problems/{id}/retire editor
       POST /api/tocsin/v1/receivers/test editor
       POST /api/tocsin/v1/receivers/{name}/test editor
@@ -89,6 +91,7 @@ class EndpointRolesTest {
       POST /receiver editor
       POST /recurring-silences editor
       POST /recurring-silences/{name}/delete editor
+      POST /respond editor
       POST /rule-groups/edit editor
       POST /rules/replay editor
       POST /scope viewer

@@ -91,6 +91,11 @@ public record Alert(
         others, annotations, startsAt, endsAt, updatedAt, generatorUrl, timedOut, offsets);
   }
 
+  /// A copy with other annotations.
+  public Alert annotated(Labels others) {
+    return new Alert(labels, others, startsAt, endsAt, updatedAt, generatorUrl, timedOut, offsets);
+  }
+
   /// Returns a copy with another update time.
   public Alert heardAt(Instant time) {
     return new Alert(labels, annotations, startsAt, endsAt, time, generatorUrl, timedOut, offsets);

@@ -25,6 +25,8 @@ import tocsin.server.cli.alert.AlertQuery;
 import tocsin.server.cli.alert.Explain;
 import tocsin.server.cli.alert.HistoryCommand;
 import tocsin.server.cli.alert.NoiseCommand;
+import tocsin.server.cli.alert.NoteCommand;
+import tocsin.server.cli.alert.PageCommand;
 import tocsin.server.cli.alert.ResolveCommand;
 import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
@@ -110,6 +112,8 @@ public final class Cli {
               g -> group(new RecurringQuery(g), new RecurringAdd(g), new RecurringDelete(g))),
           entry("replay", Replay::new),
           entry("restore", RestoreCommand::new),
+          entry("note", NoteCommand::new),
+          entry("page", PageCommand::new),
           entry("resolve", ResolveCommand::new),
           entry("retire", RetireCommand::new),
           entry("rules", Cli::rules),

@@ -143,7 +143,7 @@ final class CrossSiteFilter extends Handler.Wrapper {
     return !path.isEmpty()
         && !path.startsWith("/api/")
         && !path.startsWith("/-/")
-        && !path.startsWith("/v2/heartbeats/")
+        && !path.startsWith("/v2/")
         && hasType(request, "application/x-www-form-urlencoded");
   }
 

@@ -455,6 +455,21 @@ paths:
         required: true
         content: {application/x-www-form-urlencoded: {schema: {type: object, properties: {createdBy: {type: string}}}, example: {}}}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
+  /respond:
+    get:
+      summary: The notes of a group, and pages by hand
+      parameters: [{name: alert, in: query, description: The fingerprint of an alert in the group, schema: {type: string}}]
+      responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
+    post:
+      summary: Add a note, or page somebody
+      x-example-status: 422
+      requestBody:
+        required: true
+        content:
+          application/x-www-form-urlencoded:
+            schema: {type: object, properties: {alert: {type: string}, createdBy: {type: string}, text: {type: string}, only: {type: string}, receiver: {type: string}, question: {type: string}}}
+            example: {receiver: database, createdBy: ops, question: "Is the primary up?"}
+      responses: {"303": {description: Done}, default: {$ref: "#/components/responses/PageError"}}
   /timeline:
     get:
       summary: The timeline of an incident

@@ -14,6 +14,7 @@ paths:
                 createdBy: {type: string, description: Required without authentication}
                 comment: {type: string}
                 duration: {type: string, description: At most 30d}
+                group: {type: boolean, description: "Take the groups of these alerts, and keep the acknowledgements of others"}
             example: {matchers: ["alertname=\"DiskFull\""], createdBy: ops, duration: "4h"}
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Acknowledgement"}}}}}
@@ -152,6 +153,12 @@ paths:
       parameters: [{name: since, in: query, description: "Default: now", schema: {type: string}}, {name: until, in: query, description: "Default: four weeks later", schema: {type: string}}]
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, properties: {person: {type: string}, startsAt: {type: string, format: date-time}, endsAt: {type: string, format: date-time}, source: {type: string}}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/{name}/open:
+    get:
+      summary: List the groups that a handoff would pass on
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: object, required: [labels, title, responders, note], properties: {labels: {type: object, additionalProperties: {type: string}}, title: {type: string}, responders: {type: string}, note: {type: string}}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/calendar.ics:
     get:
@@ -403,6 +410,58 @@ paths:
       parameters: [{name: filter, in: query, description: Label matchers that must all match, schema: {type: array, items: {type: string}}}]
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {type: string}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/notes:
+    post:
+      summary: Add a note to firing alerts
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [text]
+              properties:
+                text: {type: string}
+                group: {type: boolean, description: Add it to all alerts of their groups}
+                createdBy: {type: string, description: Required without authentication}
+                fingerprint: {type: string}
+                matchers: {type: array, items: {type: string}, description: Applies if there is no fingerprint}
+            example: {matchers: ["alertname=\"DiskFull\""], createdBy: ops, text: Deleting old logs}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/Note"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List the notes on firing alerts
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/Note"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/pages:
+    post:
+      summary: Page a receiver until somebody acknowledges
+      description: A fingerprint or matchers name the alert that it is about, if there is one.
+      x-example-status: 400
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [receiver, note]
+              properties:
+                receiver: {type: string}
+                note: {type: string}
+                createdBy: {type: string, description: Required without authentication}
+                fingerprint: {type: string}
+                matchers: {type: array, items: {type: string}, description: Applies if there is no fingerprint}
+            example: {receiver: database, createdBy: ops, note: "Is the primary up?"}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ManualPage"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+    get:
+      summary: List the open and the recently answered pages
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ManualPage"}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /v2/enqueue:
     post:
@@ -877,6 +936,25 @@ components:
               detail: {type: string}
               since: {type: string, format: date-time}
               until: {type: string, format: date-time}
+    Note:
+      type: object
+      required: [createdBy, text, createdAt, labels, alerts]
+      properties:
+        createdBy: {type: string}
+        text: {type: string}
+        createdAt: {type: string, format: date-time}
+        labels: {type: object, additionalProperties: {type: string}, description: Those that its alerts share}
+        alerts: {type: array, items: {type: string}, description: Fingerprints}
+    ManualPage:
+      type: object
+      required: [fingerprint, receiver, createdBy, note, createdAt, answeredBy]
+      properties:
+        fingerprint: {type: string}
+        receiver: {type: string}
+        createdBy: {type: string}
+        note: {type: string}
+        createdAt: {type: string, format: date-time}
+        answeredBy: {type: string, description: Empty until it is acknowledged}
     Acknowledgement:
       type: object
       required: [fingerprint, labels, createdBy, comment, createdAt, endsAt]

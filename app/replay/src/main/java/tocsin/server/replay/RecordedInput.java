@@ -148,11 +148,11 @@ final class RecordedInput {
       if (each.hasFired()) {
         Instant expiry =
             each.endedAt().filter(_ -> each.expired()).orElse(to.plus(Duration.ofDays(1)));
-        at.accept(each.receivedAt(), () -> pipeline.put(version(each, expiry, loop.now())));
+        at.accept(each.receivedAt(), () -> pipeline.repeat(version(each, expiry, loop.now())));
       }
       each.endedAt()
           .filter(_ -> !each.expired())
-          .ifPresent(end -> at.accept(end, () -> pipeline.put(version(each, end, loop.now()))));
+          .ifPresent(end -> at.accept(end, () -> pipeline.repeat(version(each, end, loop.now()))));
     }
     EventQuery acknowledgements =
         EventQuery.ALL

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import tocsin.alert.Alert;
+import tocsin.alert.DirectAlerts;
 import tocsin.history.Event;
 import tocsin.history.EventData;
 import tocsin.history.MemoryHistory;
@@ -124,6 +125,14 @@ public final class VirtualPipeline {
   /// Posts alerts at the loop's time.
   public void put(List<Alert> alerts) {
     CompletableFuture<Integer> _ = pipeline.put(alerts);
+  }
+
+  /// Posts an alert of the history, which also has those that Tocsin addressed to a receiver.
+  void repeat(List<Alert> recorded) {
+    CompletableFuture<Integer> _ =
+        DirectAlerts.isDirect(recorded.getFirst().labels())
+            ? pipeline.putNotices(recorded)
+            : pipeline.put(recorded);
   }
 
   /// Creates a silence.

@@ -3,6 +3,7 @@ package tocsin.server.adapters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,16 +11,22 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
+import tocsin.incident.Note;
+import tocsin.incident.Notes;
+import tocsin.incident.TakenGroups;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Scope;
 import tocsin.outbox.IntegrationId;
 import tocsin.pipeline.AlertPipeline;
-import tocsin.pipeline.AlertView;
+import tocsin.pipeline.Responders;
 import tocsin.receipt.Replies;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.LoopCalls;
+import tocsin.server.http.RequestScope;
 import tocsin.server.member.alerts.PipelinePart;
 
-/// Implements the acknowledgement API on the pipeline's loop.
+/// Implements the acknowledgement API on the pipeline's loop. An alert outside the scope of the
+/// request looks as if it were not firing.
 public final class PipelineAckService implements AckService {
   private final PipelinePart part;
 
@@ -30,12 +37,15 @@ public final class PipelineAckService implements AckService {
 
   @Override
   public List<Acknowledged> acknowledged() throws InterruptedException {
-    return LoopCalls.await(part.loop().ask(() -> acknowledged(part.pipeline())));
+    Optional<Scope> scope = RequestScope.current();
+    return LoopCalls.await(part.loop().ask(() -> sorted(part.pipeline().acks().all()))).stream()
+        .filter(each -> scope.map(own -> own.contains(each.alert().labels())).orElse(true))
+        .toList();
   }
 
-  private static List<Acknowledged> acknowledged(AlertPipeline pipeline) {
+  private static List<Acknowledged> sorted(Map<Alert, Acknowledgement> acks) {
     var found = new ArrayList<Acknowledged>();
-    pipeline.acks().all().forEach((alert, ack) -> found.add(new Acknowledged(alert, ack)));
+    acks.forEach((alert, ack) -> found.add(new Acknowledged(alert, ack)));
     found.sort(
         Comparator.comparing((Acknowledged each) -> each.by().at())
             .thenComparing(each -> each.alert().fingerprint()));
@@ -44,8 +54,9 @@ public final class PipelineAckService implements AckService {
 
   @Override
   public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
     return order(pipeline ->
-        firing(pipeline, id)
+        firing(pipeline, id, scope)
             .map(alert ->
                 pipeline
                     .acks()
@@ -60,22 +71,75 @@ public final class PipelineAckService implements AckService {
 
   @Override
   public Optional<Alert> firing(Fingerprint id) throws InterruptedException {
-    return LoopCalls.await(part.loop().ask(() -> firing(part.pipeline(), id)));
+    Optional<Scope> scope = RequestScope.current();
+    return LoopCalls.await(part.loop().ask(() -> firing(part.pipeline(), id, scope)));
   }
 
-  private Optional<Alert> firing(AlertPipeline pipeline, Fingerprint id) {
-    return pipeline
-        .views()
-        .alert(id)
-        .map(AlertView::alert)
-        .filter(alert -> !alert.isResolved(part.loop().now()));
+  private static Optional<Alert> firing(
+      AlertPipeline pipeline, Fingerprint id, Optional<Scope> scope) {
+    return pipeline.responders().firing(List.of(id), scope).stream().findFirst();
+  }
+
+  @Override
+  public List<Fingerprint> withGroups(List<Fingerprint> ids) throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    Responders responders = part.pipeline().responders();
+    return LoopCalls.await(
+            part.loop()
+                .ask(() ->
+                    responders.withGroups(responders.firing(ids, scope), scope, part.reach())))
+        .stream()
+        .map(Alert::fingerprint)
+        .toList();
+  }
+
+  @Override
+  public Taken take(List<Fingerprint> ids, Word word) throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    Responders responders = part.pipeline().responders();
+    TakenGroups.Taken taken =
+        order(_ ->
+            responders
+                .takenGroups()
+                .take(
+                    responders.firing(ids, scope),
+                    word.by(),
+                    word.comment(),
+                    word.length(),
+                    scope));
+    return new Taken(sorted(taken.added()), sorted(taken.kept()));
+  }
+
+  @Override
+  public Optional<Note> note(List<Fingerprint> ids, String by, String text)
+      throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    return order(pipeline -> {
+      List<Alert> alerts = pipeline.responders().firing(ids, scope);
+      return alerts.isEmpty()
+          ? CompletableFuture.completedFuture(Optional.empty())
+          : pipeline.responders().note(alerts, by, text).thenApply(Optional::of);
+    });
+  }
+
+  @Override
+  public List<Note> notes() throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    Responders responders = part.pipeline().responders();
+    Notes notes = responders.notes();
+    return LoopCalls.await(
+            part.loop().ask(() -> notes.of(responders.firing(notes.alerts(), scope))))
+        .stream()
+        .filter(note -> note.isVisibleTo(scope))
+        .toList();
   }
 
   @Override
   public boolean unacknowledge(Fingerprint id, String by) throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
     return order(pipeline ->
-        firing(pipeline, id)
-            .map(alert -> pipeline.acks().withdraw(alert, by))
+        firing(pipeline, id, scope)
+            .map(alert -> pipeline.responders().takenGroups().withdraw(alert, by))
             .orElseGet(() -> CompletableFuture.completedFuture(false)));
   }
 

@@ -9,7 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// Plays the on-call engineers of the demo: silences one alert and acknowledges two.
+/// Plays the on-call engineers of the demo: silences one alert, takes two groups, adds a note, and
+/// pages another team.
 final class Responders {
   private final DemoClient client;
   private final Set<String> toAcknowledge = new HashSet<>(Set.of("ReplicationLagHigh", "NodeDown"));
@@ -29,16 +30,41 @@ final class Responders {
     }
     for (JsonNode alert : client.get("/api/v2/alerts")) {
       if (toAcknowledge.remove(alert.at("/labels/alertname").asText())) {
-        client.post(
-            "/api/tocsin/v1/acks",
-            Map.of(
-                "fingerprint",
-                alert.path("fingerprint").asText(),
-                "createdBy",
-                alert.at("/labels/team").asText() + "-oncall",
-                "comment",
-                "Investigating"));
+        take(alert);
       }
+    }
+  }
+
+  private void take(JsonNode alert) throws IOException, InterruptedException {
+    String id = alert.path("fingerprint").asText();
+    String by = alert.at("/labels/team").asText() + "-oncall";
+    client.post(
+        "/api/tocsin/v1/acks",
+        Map.of("fingerprint", id, "group", true, "createdBy", by, "comment", "Investigating"));
+    client.post(
+        "/api/tocsin/v1/notes",
+        Map.of(
+            "fingerprint",
+            id,
+            "group",
+            true,
+            "createdBy",
+            by,
+            "text",
+            "Nothing was deployed today."));
+    if (toAcknowledge.isEmpty()) {
+      String receiver = alert.at("/receivers/0/name").asText();
+      client.post(
+          "/api/tocsin/v1/pages",
+          Map.of(
+              "fingerprint",
+              id,
+              "receiver",
+              receiver,
+              "createdBy",
+              by,
+              "note",
+              "Can somebody check the network?"));
     }
   }
 

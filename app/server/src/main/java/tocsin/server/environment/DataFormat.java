@@ -16,6 +16,8 @@ import tocsin.durable.NewerFormatException;
 import tocsin.history.DiskHistory;
 import tocsin.incident.AckSchema;
 import tocsin.incident.IncidentSchema;
+import tocsin.incident.NoteSchema;
+import tocsin.incident.TakingSchema;
 import tocsin.incident.continuity.UptimeSchema;
 import tocsin.inhibit.ChoiceSchema;
 import tocsin.late.LateAlerts;
@@ -72,6 +74,8 @@ public final class DataFormat {
             new AckSchema(Duration.ZERO),
             new AlertSchema(Duration.ZERO),
             new ChoiceSchema(),
+            new NoteSchema(),
+            new TakingSchema(),
             new ClaimSchema(),
             new ComparisonSchema(),
             new DeferredSchema(),

@@ -74,7 +74,6 @@ import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.api.prometheus.SeriesResource;
 import tocsin.server.api.prometheus.TargetsResource;
 import tocsin.server.api.prometheus.WriteResource;
-import tocsin.server.api.scopes.ScopedAcks;
 import tocsin.server.api.scopes.ScopedAlerting;
 import tocsin.server.api.scopes.ScopedOutbox;
 import tocsin.server.api.scopes.ScopedSilences;
@@ -93,9 +92,12 @@ import tocsin.server.api.tocsin.HeartbeatsResource;
 import tocsin.server.api.tocsin.HistoryResource;
 import tocsin.server.api.tocsin.Inbox;
 import tocsin.server.api.tocsin.NoiseResource;
+import tocsin.server.api.tocsin.NotesResource;
 import tocsin.server.api.tocsin.OpsgeniePingResource;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.PageService;
+import tocsin.server.api.tocsin.PagesResource;
 import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ProblemsResource;
 import tocsin.server.api.tocsin.ReceiversResource;
@@ -177,7 +179,7 @@ record HttpRoutes(
     pages.add(new Errors(List.of(conventions, promConventions)));
     pages.add(conventions);
     pages.add(promConventions);
-    pages.addAll(alertmanagerApi());
+    pages.addAll(alertmanagerApi(externalUrl));
     OutboxService outbox =
         new ScopedOutbox(
             new PipelineOutboxService(member.pipeline(), history(), routing(), externalUrl),
@@ -209,7 +211,8 @@ record HttpRoutes(
                     member.pipeline().onCallHost().rosters(),
                     member.onCall().calendars(),
                     member.onCall().heartbeats(),
-                    member.pipeline().loop()))));
+                    member.pipeline().loop(),
+                    pageService(externalUrl)))));
     pages.add(
         new ClusterResource(
             member.mesh()::inDetail,
@@ -310,7 +313,16 @@ record HttpRoutes(
   }
 
   private AckService acks() {
-    return new ScopedAcks(new PipelineAckService(member.pipeline()));
+    return new PipelineAckService(member.pipeline());
+  }
+
+  private PageService pageService(String externalUrl) {
+    return new PageService(
+        member.pipeline().pipeline(),
+        member.pipeline().loop(),
+        alerting(),
+        member.mesh()::peersRouteDirectAlerts,
+        externalUrl);
   }
 
   private AlertBounds alertBounds() {
@@ -323,7 +335,7 @@ record HttpRoutes(
     return new EventAlerts(alerting(), acks(), alertBounds());
   }
 
-  private List<Object> alertmanagerApi() {
+  private List<Object> alertmanagerApi(String externalUrl) {
     Alerting alerting = alerting();
     ExplainService explain = explainService();
     var parser = new MatcherParser(options.matchers(), "api");
@@ -345,7 +357,10 @@ record HttpRoutes(
     pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
     pages.add(new PolicyResource(silences()));
     pages.add(
-        new SchedulesResource(member.pipeline().onCallHost().rosters(), member.pipeline().loop()));
+        new SchedulesResource(
+            member.pipeline().onCallHost().rosters(),
+            member.pipeline().loop(),
+            pageService(externalUrl)));
     var heartbeats = new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
     pages.add(heartbeats);
     var senders =
@@ -356,6 +371,8 @@ record HttpRoutes(
     pages.add(new ProblemsResource(problems()));
     pages.add(new OpsgeniePingResource(heartbeats));
     pages.add(new AcksResource(acks(), alerting, matchers));
+    pages.add(new NotesResource(acks(), alerting, matchers));
+    pages.add(new PagesResource(pageService(externalUrl), acks(), matchers));
     pages.add(new ExplainResource(explain, matchers));
     pages.add(new NoiseResource(explain.source(), matchers));
     pages.add(new HistoryResource(explain.source(), matchers));

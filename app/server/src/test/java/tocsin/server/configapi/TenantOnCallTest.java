@@ -86,4 +86,33 @@ final class TenantOnCallTest {
       assertOnCall(shop, "");
     }
   }
+
+  @Test
+  void aTeamPagesAnothersScheduleAndSeesOnlyWhoAnswered(@TempDir Path folder) throws Throwable {
+    try (var cluster = new ProxiedCluster(folder, 1)) {
+      Client shop = cluster.as("root").of("shop");
+      Client bank = cluster.as("root").of("bank");
+      expect(201, shop.post(CONFIG, ROUTING.formatted(cluster.hook(""))));
+      expect(200, put(shop, ON_CALL.formatted("ana")));
+      assertOnCall(shop, "ana");
+      String pages = "/api/tocsin/v1/pages";
+      String request = "{\"receiver\": \"%s\", \"note\": \"Is it up?\"}";
+      String refusal = expect(400, bank.post(pages, request.formatted("phone")));
+      assertThat(refusal).contains("nobody was paged", "pager").doesNotContain("/phone");
+
+      String receiver =
+          shop.json("/api/v2/receivers").findValuesAsText("name").stream()
+              .filter(name -> name.endsWith("pager"))
+              .findFirst()
+              .orElseThrow();
+      expect(200, bank.post(pages, request.formatted(receiver)));
+      eventually(() -> assertThat(cluster.pages()).containsExactly("ana TocsinPage"));
+      assertThat(bank.json("/api/v2/alerts")).isEmpty();
+      expect(200, shop.post("/api/tocsin/v1/acks", "{\"matchers\": [\"alertname=TocsinPage\"]}"));
+      eventually(() ->
+          assertThat(bank.json(pages).findValuesAsText("answeredBy")).containsExactly("root"));
+      assertThat(shop.json("/api/v2/alerts")).isEmpty();
+      assertThat(cluster.as("root").of("other").json(pages)).isEmpty();
+    }
+  }
 }

@@ -223,6 +223,10 @@ final class TeamIsolationTest {
     succeeded(
         user.post(
             API + "/acks", "{'fingerprint':'%s','comment':'%s'}".formatted(fingerprint, text)));
+    succeeded(
+        user.post(
+            API + "/notes",
+            "{'fingerprint':'%s','group':true,'text':'%s'}".formatted(fingerprint, text)));
     String recurring =
         field(
             "name",
@@ -333,6 +337,8 @@ final class TeamIsolationTest {
     for (String path :
         List.of(
             API + "/acks",
+            API + "/notes",
+            API + "/pages",
             API + "/inbox",
             GROUPS,
             "/mimir/api/v1/alerts",
@@ -423,6 +429,9 @@ final class TeamIsolationTest {
             "{'id':'" + ofA.silence() + "'," + matchers.formatted("beta") + "}"),
         json(API + "/acks", "{'fingerprint':'" + ofA.fingerprint() + "'}"),
         json(API + "/acks", "{'matchers':['team=~.+']}"),
+        json(API + "/acks", "{'matchers':['team=~.+'],'group':true}"),
+        json(API + "/notes", "{'matchers':['team=~.+'],'group':true,'text':'x'}"),
+        json(API + "/notes", "{'fingerprint':'" + ofA.fingerprint() + "','text':'x'}"),
         json(API + "/recurring-silences", "{'name':'nightly','matchers':['x=y']," + schedule + "}"),
         json(
             API + "/recurring-silences",

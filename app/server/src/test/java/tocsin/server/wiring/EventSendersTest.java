@@ -51,6 +51,8 @@ final class EventSendersTest {
     return client.send(
         HttpRequest.newBuilder(URI.create(member.url() + path))
             .header("Authorization", "Bearer " + key)
+            // As `curl -d` sends it.
+            .header("Content-Type", "application/x-www-form-urlencoded")
             .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
             .build(),
         HttpResponse.BodyHandlers.ofString());

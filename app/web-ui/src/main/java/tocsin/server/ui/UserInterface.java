@@ -33,6 +33,7 @@ import tocsin.server.ui.alerts.AlertRules;
 import tocsin.server.ui.alerts.AlertsPage;
 import tocsin.server.ui.alerts.CompletionsResource;
 import tocsin.server.ui.alerts.ResolvePage;
+import tocsin.server.ui.alerts.RespondPage;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.editor.RuleEditor;
 import tocsin.server.ui.explain.AlertExplanationPage;
@@ -138,6 +139,8 @@ public final class UserInterface {
     var optional = new ArrayList<Object>();
     editor.ifPresent(each -> optional.addAll(each.pages(ports.alerting()::now, render)));
     onCall.ifPresent(each -> optional.add(new OnCallPage(each, ports.outbox(), render)));
+    onCall.ifPresent(
+        each -> optional.add(new RespondPage(ports.acks(), each.pages(), snapshots, render)));
     return joined(
         optional,
         assets,

@@ -57,6 +57,11 @@ public final class AckCommands {
         description = "How long the acknowledgement lasts.")
     String duration = "1d";
 
+    @Option(
+        names = "--group",
+        description = "Take their whole groups, and for 30 minutes the alerts like them that join.")
+    boolean group;
+
     @Parameters(arity = "0..*", description = "A fingerprint, or matchers; all must match.")
     List<String> alerts = List.of();
 
@@ -66,17 +71,9 @@ public final class AckCommands {
 
     @Override
     public Integer call() {
-      if (alerts.isEmpty()) {
-        throw new CommandException("expected a fingerprint, or matchers");
-      }
-      ObjectNode asked = Json.MAPPER.createObjectNode();
-      if (alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT)) {
-        asked.put("fingerprint", alerts.getFirst());
-      } else {
-        var matchers = asked.putArray("matchers");
-        for (Matcher each : Arguments.matchers(alerts, globals)) {
-          matchers.add(MatcherText.of(each));
-        }
+      ObjectNode asked = about(alerts, globals);
+      if (group) {
+        asked.put("group", true);
       }
       asked.put("createdBy", author).put("comment", comment).put("duration", duration);
       print(globals, globals.own().post(PATH, asked));
@@ -123,6 +120,22 @@ public final class AckCommands {
       alerts.forEach(each -> globals.own().delete(PATH + "/" + QueryString.encode(each) + by));
       return 0;
     }
+  }
+
+  /// The fields of a request that name alerts.
+  static ObjectNode about(List<String> alerts, Globals globals) {
+    if (alerts.isEmpty()) {
+      throw new CommandException("expected a fingerprint, or matchers");
+    }
+    ObjectNode asked = Json.MAPPER.createObjectNode();
+    if (alerts.size() == 1 && alerts.getFirst().matches(FINGERPRINT)) {
+      return asked.put("fingerprint", alerts.getFirst());
+    }
+    var matchers = asked.putArray("matchers");
+    for (Matcher each : Arguments.matchers(alerts, globals)) {
+      matchers.add(MatcherText.of(each));
+    }
+    return asked;
   }
 
   private static void print(Globals globals, JsonNode acks) {

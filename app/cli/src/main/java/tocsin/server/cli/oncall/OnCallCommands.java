@@ -23,6 +23,7 @@ import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.HeartbeatResponse;
 import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.OpenGroupResponse;
 import tocsin.server.responses.OverrideResponse;
 import tocsin.server.responses.ScheduleResponse;
 import tocsin.server.responses.ShiftResponse;
@@ -46,6 +47,7 @@ public final class OnCallCommands {
     return new CommandLine(new CommandGroup())
         .addSubcommand(commands.new Show())
         .addSubcommand(commands.new Shifts())
+        .addSubcommand(commands.new Open())
         .addSubcommand(commands.new Overrides())
         .addSubcommand(commands.new AddOverride())
         .addSubcommand(commands.new EndOverride())
@@ -96,6 +98,21 @@ public final class OnCallCommands {
           new Table("Person", "Starts At", "Ends At", "Source"),
           ShiftResponse.class,
           each -> List.of(each.person(), each.startsAt(), each.endsAt(), each.source()));
+    }
+  }
+
+  @Command(name = "open", description = "List the groups that a handoff would pass on.")
+  final class Open implements Runnable {
+    @Parameters(index = "0", paramLabel = "<schedule>", description = SCHEDULE)
+    private String schedule = "";
+
+    @Override
+    public void run() {
+      list(
+          path(schedule) + "/open",
+          new Table("Group", "Responders", "Note"),
+          OpenGroupResponse.class,
+          each -> List.of(each.title(), each.responders(), each.note()));
     }
   }
 

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool.Description;
+import tocsin.alert.DirectAlerts;
 import tocsin.alert.Severity;
 import tocsin.duration.Instants;
 import tocsin.incident.Acknowledgements;
@@ -117,7 +118,7 @@ public record EventAlerts(Alerting alerting, AckService acks, AlertBounds bounds
     var labels = new HashMap<>(sent.toMap());
     labels.putIfAbsent(Labels.ALERT_NAME, sender.name());
     labels.putAll(sender.labels().toMap());
-    return alerting.admission().labels().apply(Labels.of(labels));
+    return alerting.admission().labels().apply(DirectAlerts.routed(Labels.of(labels)));
   }
 
   private static int rank(Labels labels) {

@@ -1,9 +1,5 @@
 package tocsin.server.api.tocsin;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.collect.Lists;
 import jakarta.ws.rs.DELETE;
 import jakarta.ws.rs.GET;
@@ -22,11 +18,9 @@ import tocsin.incident.Acknowledgement;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.tocsin.AckService.Acknowledged;
 import tocsin.server.api.tocsin.AckService.Word;
-import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -36,12 +30,6 @@ import tocsin.server.responses.AckResponse;
 @Path("/api/tocsin/v1/acks")
 @Scoped(Scoping.CONFINED)
 public final class AcksResource {
-  /// A responder cannot have checked more alerts than this.
-  private static final int MAX_ALERTS = 1_000;
-
-  private static final int MAX_TEXT_LENGTH = 4_096;
-  private static final ObjectMapper JSON =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
   private final AckService acks;
   private final Alerting alerting;
@@ -62,54 +50,28 @@ public final class AcksResource {
     return answer(acks.acknowledged());
   }
 
-  /// Acknowledges alerts: one by its fingerprint, or all that fire and match.
+  /// Acknowledges alerts: one by its fingerprint, or all that fire and match. With `group`, it
+  /// takes their groups.
   @POST
   public Response acknowledge(String body) throws InterruptedException {
-    JsonNode request = json(body);
+    var request = ResponderRequest.parse(body);
     var word =
-        new Word(
-            author(request.path("createdBy").asText("")),
-            text(request, "comment"),
-            length(text(request, "duration")));
+        new Word(request.author(), request.text("comment"), length(request.text("duration")));
+    List<Fingerprint> alerts = request.alerts(acks, alerting, matchers);
     var found = new ArrayList<Acknowledged>();
-    for (Fingerprint alert : alerts(request)) {
-      acks.acknowledge(alert, word).ifPresent(found::add);
+    if (request.isForGroups()) {
+      AckService.Taken taken = acks.take(alerts, word);
+      found.addAll(taken.added());
+      found.addAll(taken.kept());
+    } else {
+      for (Fingerprint alert : alerts) {
+        acks.acknowledge(alert, word).ifPresent(found::add);
+      }
     }
     if (found.isEmpty()) {
-      throw JsonAnswer.refused(404, "no matching firing alert found");
+      throw ResponderRequest.notFiring();
     }
     return answer(found);
-  }
-
-  private static JsonNode json(String body) {
-    try {
-      JsonNode request = JSON.readTree(body);
-      if (request.isObject()) {
-        return request;
-      }
-      throw JsonAnswer.refused(400, "expected a JSON object");
-    } catch (JsonProcessingException e) {
-      throw JsonAnswer.refused(400, "not JSON: " + e.getOriginalMessage());
-    }
-  }
-
-  private static String text(JsonNode request, String field) {
-    String text = request.path(field).asText("");
-    if (text.length() > MAX_TEXT_LENGTH) {
-      throw JsonAnswer.refused(
-          400, field + ": expected at most " + MAX_TEXT_LENGTH + " characters");
-    }
-    return text;
-  }
-
-  /// The authenticated user overrides the name in the request.
-  private static String author(String given) {
-    String user = Caller.current().name();
-    String author = user.isEmpty() ? given.strip() : user;
-    if (author.isEmpty() || author.length() > MAX_TEXT_LENGTH) {
-      throw JsonAnswer.refused(400, "createdBy: expected the responder's name");
-    }
-    return author;
   }
 
   /// Parses a duration; an empty text means the default.
@@ -128,49 +90,14 @@ public final class AcksResource {
     throw JsonAnswer.refused(400, "duration: expected more than 0s and at most 30d");
   }
 
-  private List<Fingerprint> alerts(JsonNode request) throws InterruptedException {
-    String id = request.path("fingerprint").asText("");
-    if (!id.isEmpty()) {
-      return List.of(fingerprint(id));
-    }
-    var wanted = new ArrayList<Matcher>();
-    for (JsonNode each : request.path("matchers")) {
-      try {
-        wanted.add(matchers.apply(each.asText()));
-      } catch (IllegalArgumentException e) {
-        throw JsonAnswer.refused(400, "matchers: " + e.getMessage());
-      }
-    }
-    if (wanted.isEmpty()) {
-      throw JsonAnswer.refused(400, "expected a fingerprint, or matchers");
-    }
-    var found = new ArrayList<Fingerprint>();
-    var filter = AlertFilter.of(labels -> Matcher.all(wanted, labels));
-    alerting.alerts(filter).rest().forEach(view -> found.add(view.alert().fingerprint()));
-    if (found.size() > MAX_ALERTS) {
-      throw JsonAnswer.refused(
-          400,
-          "%d alerts match, but at most %d can be acknowledged at once; use a silence instead"
-              .formatted(found.size(), MAX_ALERTS));
-    }
-    return found;
-  }
-
-  private static Fingerprint fingerprint(String text) {
-    if (!text.matches("[0-9a-fA-F]{16}")) {
-      throw JsonAnswer.refused(
-          400, "fingerprint: expected 16 hexadecimal digits, got \"" + text + "\"");
-    }
-    return Fingerprint.parse(text);
-  }
-
   /// Removes an acknowledgement.
   @DELETE
   @Path("{fingerprint}")
   public Response unacknowledge(
       @PathParam("fingerprint") String text, @QueryParam("by") @Nullable String by)
       throws InterruptedException {
-    if (!acks.unacknowledge(fingerprint(text), author(by == null ? "" : by))) {
+    if (!acks.unacknowledge(
+        ResponderRequest.fingerprint(text), ResponderRequest.author(by == null ? "" : by))) {
       throw JsonAnswer.refused(404, "no acknowledgement found for alert " + text);
     }
     return answer(List.of());

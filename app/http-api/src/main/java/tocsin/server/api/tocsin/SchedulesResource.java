@@ -34,6 +34,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.responses.IdResponse;
+import tocsin.server.responses.OpenGroupResponse;
 import tocsin.server.responses.OverrideResponse;
 import tocsin.server.responses.ScheduleResponse;
 import tocsin.server.responses.ShiftResponse;
@@ -51,8 +52,10 @@ public final class SchedulesResource {
 
   private final Rosters rosters;
   private final EventLoop loop;
+  private final PageService pages;
 
-  public SchedulesResource(Rosters rosters, EventLoop loop) {
+  public SchedulesResource(Rosters rosters, EventLoop loop, PageService pages) {
+    this.pages = pages;
     this.rosters = rosters;
     this.loop = loop;
   }
@@ -90,6 +93,18 @@ public final class SchedulesResource {
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
+  }
+
+  /// The groups that a handoff would list.
+  @GET
+  @Path("{name: .+}/open")
+  public Response open(@PathParam("name") String name) throws InterruptedException {
+    return JsonAnswer.of(
+        Lists.transform(
+            pages.open(find(name).schedule().name()),
+            each ->
+                new OpenGroupResponse(
+                    each.labels().toMap(), each.title(), each.holders(), each.note())));
   }
 
   private static ShiftResponse shift(Shift shift) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
+import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
 import tocsin.server.api.alertmanager.FakeAlerting;
 
@@ -33,6 +34,32 @@ public final class FakeAckService implements AckService {
   public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) {
     firing(id).ifPresent(found -> known.put(id, new Acknowledged(found, ack(found, word))));
     return Optional.ofNullable(known.get(id));
+  }
+
+  @Override
+  public List<Fingerprint> withGroups(List<Fingerprint> alerts) {
+    return alerts;
+  }
+
+  @Override
+  public Taken take(List<Fingerprint> alerts, Word word) {
+    List<Acknowledged> kept = alerts.stream().filter(known::containsKey).map(known::get).toList();
+    return new Taken(
+        alerts.stream()
+            .filter(id -> !known.containsKey(id))
+            .flatMap(id -> acknowledge(id, word).stream())
+            .toList(),
+        kept);
+  }
+
+  @Override
+  public Optional<Note> note(List<Fingerprint> alerts, String by, String text) {
+    return Optional.empty();
+  }
+
+  @Override
+  public List<Note> notes() {
+    return List.of();
   }
 
   private static Acknowledgement ack(Alert alert, Word word) {

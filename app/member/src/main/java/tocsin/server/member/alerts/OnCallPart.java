@@ -12,6 +12,7 @@ import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallMetrics;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.ScheduleNotices;
+import tocsin.pipeline.Handoffs;
 import tocsin.problem.Problem;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Environment;
@@ -48,12 +49,16 @@ public record OnCallPart(
                           environment.outputs().calendars(),
                           fetchers,
                           metrics);
-                  return new OnCallPart(
-                      loop,
-                      heartbeats,
-                      calendars,
+                  var schedules =
                       new ScheduleNotices(
-                          mesh.replication(), loop, rosters, calendars::problems, notices));
+                          mesh.replication(), loop, rosters, calendars::problems, notices);
+                  var handoffs = new Handoffs(pipeline.pipeline(), loop::now);
+                  schedules.onHandoff((schedule, person) -> {
+                    if (mesh.peersRouteDirectAlerts()) {
+                      handoffs.tell(schedule, person, notices);
+                    }
+                  });
+                  return new OnCallPart(loop, heartbeats, calendars, schedules);
                 })
             .join();
     part.use(config);

@@ -102,6 +102,7 @@ public final class PipelinePart {
       throws StartException {
     var part = new PipelinePart(settings, first.routing(), mesh, environment);
     part.loop.executeUnbounded(part::recordSilences);
+    part.loop.executeUnbounded(() -> part.useTeamLabel(first));
     if (mesh.replication().restoredFrom().isPresent()) {
       // Until then, a restart must keep the backup's expired alerts, so that they are
       // resolved.
@@ -161,11 +162,16 @@ public final class PipelinePart {
             () -> {
               onCallHost.use(next.onCall());
               onCallHost.use(next.settings().problems());
+              useTeamLabel(next);
               pipeline.use(effective);
               return read;
             })
         .join();
     config = read;
+  }
+
+  private void useTeamLabel(Configuration from) {
+    pipeline.responders().takenGroups().useTeamLabel(from.settings().scopes().teamLabel());
   }
 
   /// The current configuration.

@@ -42,6 +42,7 @@ public final class MeshPart {
   private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
   private static final String SCOPES = "scopes";
   private static final String TENANT_GROUPS = "tenant-groups";
+  private static final String DIRECT_ALERTS = "direct-alerts";
   private static final String GROUP_KEYS = "paused-and-source-tenants";
   private static final String LABEL_VARIABLES = "label-variables";
 
@@ -75,6 +76,7 @@ public final class MeshPart {
   private final ClockProblems clocks;
   private final PeersLacking withoutTenantGroups;
   private final PeersLacking withoutSourceDefaults;
+  private final PeersLacking withoutDirectAlerts;
   private volatile boolean settled;
   private volatile Duration waitedForPeers = Duration.ZERO;
 
@@ -95,6 +97,7 @@ public final class MeshPart {
     mesh.whenInformed(clocks::logChanges);
     withoutTenantGroups = lacking(TENANT_GROUPS);
     withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
+    withoutDirectAlerts = lacking(DIRECT_ALERTS);
     settled = !expectsPeers();
   }
 
@@ -117,6 +120,7 @@ public final class MeshPart {
                 Mesh.REPAIR_ROUNDS,
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
+                DIRECT_ALERTS,
                 FILE_DIFFERENCES,
                 FAULT_REPORTS,
                 TRACE_CONTEXT,
@@ -255,6 +259,11 @@ public final class MeshPart {
   /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
   public boolean peersHaveSourceDefaults() {
     return withoutSourceDefaults.among(peerNames()).isEmpty();
+  }
+
+  /// Whether every live peer sends a page by hand, and a handoff's list, to the receiver it names.
+  public boolean peersRouteDirectAlerts() {
+    return withoutDirectAlerts.among(peerNames()).isEmpty();
   }
 
   /// Whether as many peers are live as `--cluster.peer` names.

@@ -90,6 +90,11 @@ public record PathTracer(
     routes.stream().flatMap(onCall::findings).forEach(findings::add);
     new FollowUpTrace(config, alert, routes).finding().ifPresent(findings::add);
     sends.acknowledgement().forEach(findings::add);
+    alert.latest().stream()
+        .filter(each -> each.kind() == Event.Kind.NOTE)
+        .forEach(each ->
+            findings.add(
+                Stage.ON_CALL.decided("Note at " + time(each.at()) + " by " + each.detail())));
     findings.addAll(sends.findings());
     findings.addAll(new SequenceTrace(alert, routes, others).findings());
     // A near miss in today's configuration may not have been one when the alert was decided.

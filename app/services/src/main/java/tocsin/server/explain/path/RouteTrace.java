@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.alert.DirectAlerts;
 import tocsin.config.RoutingFragment;
 import tocsin.history.Event;
 import tocsin.labels.Labels;
@@ -37,7 +38,11 @@ final class RouteTrace {
     this.alert = alert;
     Route root = config.pipeline().route();
     this.matched = root.match(alert.labels());
-    visit(new RoutePath(List.of(root)), List.of());
+    if (DirectAlerts.isDirect(alert.labels())) {
+      taken.add(new RoutePath(List.of(root, matched.getFirst())));
+    } else {
+      visit(new RoutePath(List.of(root)), List.of());
+    }
   }
 
   private void visit(RoutePath path, List<Unmet> unmet) {
@@ -108,6 +113,13 @@ final class RouteTrace {
   }
 
   List<PathLine> findings() {
+    if (DirectAlerts.isDirect(alert.labels())) {
+      return List.of(
+          Stage.ROUTE.decided(
+              "It is addressed to "
+                  + matched.getFirst().receiver()
+                  + ", and takes none of your routes"));
+    }
     var findings = new ArrayList<PathLine>();
     TracedAlert.last(formerGroups(), _ -> true)
         .ifPresent(former ->

@@ -114,7 +114,7 @@ public record MessageActions(
   Result acknowledge(Request request) throws RejectedException, InterruptedException {
     var ack = new AckService.Word(request.author(), request.comment(), request.duration());
     List<Fingerprint> alerts = firing(request.alerts()).stream().map(Labels::fingerprint).toList();
-    AckResult result = RequestScope.within(scope, () -> AckResult.of(acks, alerts, ack));
+    AckResult result = RequestScope.within(scope, () -> AckResult.taking(acks, alerts, ack));
     if (result.isEmpty()) {
       throw new RejectedException(notFiring(request.alerts()));
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import tocsin.duration.DurationText;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
@@ -33,6 +34,7 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
   public static AckResult of(AckService acks, List<Fingerprint> alerts, AckService.Word word)
       throws InterruptedException {
     Map<Fingerprint, Acknowledged> held = byAlert(acks);
+    held.values().removeIf(each -> each.by().isJoined() && each.by().by().equals(word.by()));
     Optional<Scope> scope = RequestScope.current();
     return new AckResult(
         alerts.stream()
@@ -43,6 +45,19 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
             .flatMap(Optional::stream)
             .toList(),
         alerts.stream().map(held::get).filter(Objects::nonNull).toList());
+  }
+
+  /// The same, and also takes the groups of the alerts.
+  public static AckResult taking(AckService acks, List<Fingerprint> alerts, AckService.Word word)
+      throws InterruptedException {
+    AckService.Taken taken = acks.take(alerts, word);
+    return new AckResult(taken.added(), taken.kept());
+  }
+
+  AckResult and(AckResult other) {
+    return new AckResult(
+        Stream.concat(added.stream(), other.added.stream()).toList(),
+        Stream.concat(kept.stream(), other.kept.stream()).toList());
   }
 
   public static Map<Fingerprint, Acknowledged> byAlert(AckService acks)

@@ -11,8 +11,11 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -33,7 +36,6 @@ import tocsin.server.ui.page.Rendering;
 public final class AcksPage {
   private static final String SELECTED = "selected";
   private static final int MAX_ALERTS = 20_000;
-  private static final int MAX_TEXT = 4_096;
 
   private final AckService acks;
   private final AlertFinder finder;
@@ -66,7 +68,20 @@ public final class AcksPage {
     var form = new Fields(body);
     try {
       Word word = word(form);
-      AckResult result = AckResult.of(acks, selected(target, form, uri), word);
+      List<Fingerprint> all = selected(target, form, uri);
+      Set<Fingerprint> ofGroups =
+          target.equals(SELECTED)
+              ? finder
+                  .find(AlertQuery.of(Fields.of(uri)))
+                  .inSelectedGroups(form)
+                  .map(each -> each.alert().fingerprint())
+                  .collect(Collectors.toSet())
+              : Set.of();
+      Map<Boolean, List<Fingerprint>> taken =
+          all.stream().collect(Collectors.partitioningBy(ofGroups::contains));
+      AckResult result =
+          AckResult.taking(acks, taken.getOrDefault(true, List.of()), word)
+              .and(AckResult.of(acks, taken.getOrDefault(false, List.of()), word));
       return result.isEmpty()
           ? notFiring(uri, headers)
           : Notice.done(uri, back(target, uri), result.sentence());
@@ -143,9 +158,9 @@ public final class AcksPage {
     if (form.author().isEmpty()) {
       throw new IllegalArgumentException("Enter your name to acknowledge an alert.");
     }
-    if (Math.max(form.author().length(), form.get("comment").length()) > MAX_TEXT) {
+    if (Math.max(form.author().length(), form.get("comment").length()) > AckService.MAX_TEXT) {
       throw new IllegalArgumentException(
-          "The name and the comment can have at most " + MAX_TEXT + " characters.");
+          "The name and the comment can have at most " + AckService.MAX_TEXT + " characters.");
     }
     return new Word(form.author(), form.get("comment"), AckResult.duration(form.get("duration")));
   }

@@ -61,13 +61,17 @@ public final class AlertListing {
 
   /// The alerts that a bulk form selects, directly or through their group.
   public List<ListedAlert> selected(Fields form) {
-    Set<String> groups = Set.copyOf(form.all("selectedGroup"));
     return ListedAlert.distinct(
         Stream.concat(
-            groups().stream()
-                .filter(group -> groups.contains(group.id()))
-                .flatMap(group -> group.alerts().stream()),
+            inSelectedGroups(form),
             form.all("selectedAlert").stream().flatMap(id -> snapshot.find(id).stream())));
+  }
+
+  Stream<ListedAlert> inSelectedGroups(Fields form) {
+    Set<String> groups = Set.copyOf(form.all("selectedGroup"));
+    return groups().stream()
+        .filter(group -> groups.contains(group.id()))
+        .flatMap(group -> group.alerts().stream());
   }
 
   /// Notification groups with equal labels become one group, so an alert that goes to two receivers

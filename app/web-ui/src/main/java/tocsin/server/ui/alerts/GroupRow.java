@@ -45,7 +45,9 @@ record GroupRow(
       List<AlertRow> rows,
       boolean truncated,
       String allHref,
-      String timelineHref) {}
+      String timelineHref,
+      String first,
+      String note) {}
 
   static GroupRow of(AlertGroup group, Snapshot snapshot, AlertQuery query, List<String> open) {
     ListedAlert first = group.mostUrgent();
@@ -134,6 +136,8 @@ record GroupRow(
             .toList(),
         group.alerts().size() > MAX_ROWS,
         all.href(),
-        Link.to("timeline").with("filter", AlertQuery.text(group.labels())).toString());
+        Link.to("timeline").with("filter", AlertQuery.text(group.labels())).toString(),
+        group.mostUrgent().alert().fingerprint().toString(),
+        snapshot.latestNote(group.alerts()));
   }
 }

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import tocsin.alert.Severity;
 import tocsin.incident.Acknowledgement;
+import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
@@ -25,7 +27,8 @@ public record Snapshot(
     List<ListedAlert> alerts,
     Map<Fingerprint, ListedAlert> byFingerprint,
     Set<String> alertNames,
-    Map<String, String> silenceNames) {
+    Map<String, String> silenceNames,
+    List<Note> notes) {
   /// A group as the routing tree forms it.
   public record NotificationGroup(Labels labels, String receiver, List<ListedAlert> alerts) {}
 
@@ -33,7 +36,8 @@ public record Snapshot(
       Instant at,
       List<GroupView> views,
       Map<Fingerprint, Acknowledgement> acks,
-      Map<String, String> silenceNames) {
+      Map<String, String> silenceNames,
+      List<Note> notes) {
     var groups = new ArrayList<NotificationGroup>();
     var alerts = new ArrayList<ListedAlert>();
     var byFingerprint = new HashMap<Fingerprint, ListedAlert>();
@@ -61,7 +65,18 @@ public record Snapshot(
       }
       groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
     }
-    return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames);
+    return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames, notes);
+  }
+
+  /// The latest note on any of some alerts, or an empty text.
+  String latestNote(List<ListedAlert> among) {
+    Set<Fingerprint> ids =
+        among.stream().map(each -> each.alert().fingerprint()).collect(Collectors.toSet());
+    return notes.reversed().stream()
+        .filter(note -> note.alerts().stream().anyMatch(ids::contains))
+        .findFirst()
+        .map(Note::words)
+        .orElse("");
   }
 
   /// Empty if the alert is not firing or the text is not a fingerprint.

@@ -124,7 +124,7 @@ public final class Snapshots {
     Map<Fingerprint, Acknowledgement> byAlert = new HashMap<>();
     acks.acknowledged().forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
     List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
-    return Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups));
+    return Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups), acks.notes());
   }
 
   private Map<String, String> silenceNames(List<GroupView> groups) throws InterruptedException {

@@ -36,6 +36,7 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.PageService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
@@ -67,7 +68,12 @@ public final class OnCallPage {
   /// What the page reads and changes.
   ///
   /// @param loop that of the rosters, calendars and heartbeats
-  public record Ports(Rosters rosters, Calendars calendars, Heartbeats heartbeats, EventLoop loop) {
+  public record Ports(
+      Rosters rosters,
+      Calendars calendars,
+      Heartbeats heartbeats,
+      EventLoop loop,
+      PageService pages) {
     /// Whether the menu should offer the page.
     public boolean isConfigured() {
       return !rosters.isEmpty() || !heartbeats.isEmpty();
@@ -252,6 +258,7 @@ public final class OnCallPage {
           ScheduleView.of(
               each,
               onLoop(() -> ports.calendars().problems(each)),
+              ports.pages().open(each.schedule().name()),
               login,
               now,
               single ? WEEKS_OF_ONE : WEEKS_OF_SEVERAL));

@@ -16,7 +16,9 @@ import tocsin.oncall.Roster;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.ScheduleProblem;
 import tocsin.oncall.Shift;
+import tocsin.pipeline.Handoffs;
 import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Link;
 
 /// A schedule as its page shows it.
 ///
@@ -33,12 +35,22 @@ record ScheduleView(
     Night night,
     List<Cover> covers,
     List<ScheduleProblem> problems,
+    List<Open> open,
     ShiftTimeline timeline) {
   private static final LocalTime EVENING = LocalTime.of(18, 0);
   private static final LocalTime MORNING = LocalTime.of(9, 0);
 
   /// Before this, "tonight" is the night that has begun.
   private static final LocalTime DAWN = LocalTime.of(6, 0);
+
+  private static final int MAX_OPEN = 100;
+
+  /// A group that the next person would take over.
+  record Open(Handoffs.OpenGroup group, String href) {
+    static Open of(Handoffs.OpenGroup group) {
+      return new Open(group, Link.to("").with("filter", group.labels().toString()).toString());
+    }
+  }
 
   record Night(Ago from, Ago to) {}
 
@@ -49,7 +61,12 @@ record ScheduleView(
   ///
   /// @param user the name of the login, which may be a person's name or alias
   static ScheduleView of(
-      Roster roster, List<ScheduleProblem> problems, String user, Instant now, int weeks) {
+      Roster roster,
+      List<ScheduleProblem> problems,
+      List<Handoffs.OpenGroup> open,
+      String user,
+      Instant now,
+      int weeks) {
     Schedule schedule = roster.schedule();
     ZoneId zone = schedule.location();
     LocalDateTime wall = LocalDateTime.ofInstant(now, zone);
@@ -86,6 +103,7 @@ record ScheduleView(
         new Night(Ago.of(from, now), Ago.of(to, now)),
         covers,
         problems,
+        open.stream().limit(MAX_OPEN).map(Open::of).toList(),
         ShiftTimeline.of(roster, now, weeks));
   }
 
