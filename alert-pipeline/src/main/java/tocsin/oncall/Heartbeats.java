@@ -44,6 +44,9 @@ public final class Heartbeats {
 
   private static final Duration CONFIRM_INTERVAL = Duration.ofDays(1);
 
+  /// Ends the key of the entry whose `lastPing` is the latest reported failure.
+  private static final String FAILURE = "@failed";
+
   private final ReplicatedMap<String, Entry> map;
   private final EventLoop loop;
   private final ClusterView cluster;
@@ -143,6 +146,20 @@ public final class Heartbeats {
     return write(heartbeat, Optional.of(loop.now()));
   }
 
+  /// Reports that the job has failed, which counts as missing until the next ping. Completes once
+  /// that is durable.
+  public CompletionStage<Void> fail(Heartbeat heartbeat) {
+    Instant now = loop.now();
+    return map.put(heartbeat.name() + FAILURE, new Entry(now, Optional.of(now), now));
+  }
+
+  /// The entry of a failure that no ping has followed.
+  private Optional<Entry> failure(Heartbeat heartbeat) {
+    Instant ping = entry(heartbeat).flatMap(Entry::lastPing).orElse(Instant.MIN);
+    return map.get(heartbeat.name() + FAILURE)
+        .filter(entry -> entry.lastPing().filter(at -> at.isAfter(ping) && !Instants.isFromFuture(at, loop.now())).isPresent());
+  }
+
   /// Takes an alert that a sender or a rule has sent, changed or not, as a ping.
   public void arrived(Alert alert) {
     if (byAlertName.isEmpty() || alert.isResolved(loop.now())) {
@@ -198,7 +215,7 @@ public final class Heartbeats {
     Instant due =
         ping.or(() -> entry.map(Entry::since)).orElse(loop.now()).plus(heartbeat.timeout());
     State inTime = ping.isPresent() ? State.OK : State.WAITING;
-    return new Status(heartbeat, loop.now().isAfter(due) ? State.MISSING : inTime, ping, due);
+    return new Status(heartbeat, loop.now().isAfter(due) || failure(heartbeat).isPresent() ? State.MISSING : inTime, ping, due);
   }
 
   private void schedule() {
@@ -228,6 +245,9 @@ public final class Heartbeats {
           .isEmpty()) {
         var _ = write(each, Optional.empty());
       }
+      failure(each)
+          .filter(entry -> entry.confirmedAt().plus(CONFIRM_INTERVAL).isBefore(now))
+          .ifPresent(entry -> map.put(each.name() + FAILURE, new Entry(entry.since(), entry.lastPing(), now)));
       Status status = status(each);
       statuses.add(status);
       Optional<Alert> firing = notices.firing(each.labels());
@@ -255,19 +275,21 @@ public final class Heartbeats {
 
   private boolean mayStart(Status status) {
     Duration grace = Collections.min(List.of(status.heartbeat().timeout(), MAX_GRACE));
-    return loop.now().isAfter(status.dueAt().plus(REPLICATION))
-        && loop.now().isAfter(listeningSince.plus(grace))
+    boolean isOverdue = loop.now().isAfter(status.dueAt().plus(REPLICATION)) && loop.now().isAfter(listeningSince.plus(grace));
+    return (isOverdue || failure(status.heartbeat()).isPresent())
         && cluster.isInformed()
         && !cluster.hasStalled();
   }
 
-  private static Labels annotations(Status status) {
+  private Labels annotations(Status status) {
+    String name = status.heartbeat().name();
+    String summary = failure(status.heartbeat()).flatMap(Entry::lastPing)
+        .map(at -> "The job of the heartbeat %s failed at %s".formatted(name, BuiltInAlerts.text(at)))
+        .orElse("The heartbeat %s was due at %s".formatted(name, BuiltInAlerts.text(status.dueAt())));
     String last = status.lastPingAt().map(BuiltInAlerts::text).orElse("never");
     return Labels.of(
         Map.of(
-            "summary",
-            "The heartbeat %s was due at %s"
-                .formatted(status.heartbeat().name(), BuiltInAlerts.text(status.dueAt())),
+            "summary", summary,
             "last_ping",
             last));
   }

@@ -88,6 +88,19 @@ final class HeartbeatsTest {
   }
 
   @Test
+  void eachFailureAfterAPingPagesAtOnce() {
+    start("a", "b", "c");
+    for (int i = 0; i < 2; i++) {
+      world.advance(60);
+      var _ = members.get("a").heartbeats().fail(job);
+      world.advance(60);
+      ping("b");
+    }
+    world.advance(60);
+    assertThat(sent()).containsExactly("1m +job", "2m -job", "3m +job", "4m -job");
+  }
+
+  @Test
   void pingsSpreadOverTheMembersNeverFireAndAMissedOneFiresOnce() {
     start("a", "b", "c");
     for (int i = 0; i < 10; i++) {

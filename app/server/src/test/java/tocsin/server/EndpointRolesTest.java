@@ -54,6 +54,7 @@ class EndpointRolesTest {
       POST /api/tocsin/v1/config/rules/rollback editor
       POST /api/tocsin/v1/events viewer
       POST /api/tocsin/v1/events/{fingerprint}/resolve editor
+      POST /api/tocsin/v1/heartbeats/{name: .+}/fail sender
       POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
       POST /api/tocsin/v1/inbox editor
       POST /api/tocsin/v1/notes editor

@@ -112,6 +112,14 @@ paths:
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/heartbeats/{name}/fail:
+    post:
+      summary: Report that a heartbeat's job has failed
+      description: Its alert fires at once, until the next ping. The heartbeat's own token can replace the role.
+      x-role: sender
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /v2/heartbeats/{name}/ping:
     get:
       summary: Ping a heartbeat on Opsgenie's path
@@ -1150,6 +1158,7 @@ components:
         notifications: {type: integer}
         atNight: {type: integer}
         timeToAcknowledge: {$ref: "#/components/schemas/NoiseTiming"}
+        unacknowledged: {type: integer, description: The notifications of which nobody acknowledged any alert}
         timeToResolve: {$ref: "#/components/schemas/NoiseTiming"}
         rules: {type: array, items: {$ref: "#/components/schemas/NoisyRule"}}
         receivers: {type: array, items: {$ref: "#/components/schemas/NoiseCount"}}

@@ -1,4 +1,7 @@
 package tocsin.server.explain;
+import com.google.common.collect.Range;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -68,6 +71,11 @@ public final class NoiseAnalysis {
   private final Map<String, Count> receivers = new HashMap<>();
   private final Map<String, Count> days = new TreeMap<>();
   private final Map<String, Count> hours = new TreeMap<>();
+
+  /// The periods in which alerts fired that somebody acknowledged.
+  private final ListMultimap<Fingerprint, Range<Instant>> answered = ArrayListMultimap.create();
+
+  private int unacknowledged;
   private final Set<String> warnings = new LinkedHashSet<>();
 
   private NoiseAnalysis(ExplainSource source, Night night, MemoryLease memory) {
@@ -115,6 +123,7 @@ public final class NoiseAnalysis {
         until,
         night,
         sum("total", receivers),
+ unacknowledged,
         rules.entrySet().stream()
             .map(each -> summarize(each.getKey(), each.getValue(), since))
             .sorted(Comparator.comparing(NoiseReport.Rule::count, NOISIEST))
@@ -158,6 +167,10 @@ public final class NoiseAnalysis {
             occurrence.labels().fingerprint(), new Seen(rule, occurrence.endedAt().orElse(start)));
     memory.grow(before == null ? ALERT_BYTES : DURATION_BYTES);
     rule.fired++;
+    if (occurrence.acknowledgedAt().isPresent()) {
+      memory.grow(ALERT_BYTES);
+      answered.put(occurrence.labels().fingerprint(), Range.closed(start, occurrence.endedAt().orElse(Instant.MAX)));
+    }
     occurrence
         .acknowledgedAt()
         .ifPresent(at -> rule.toAcknowledge.add(Duration.between(start, at)));
@@ -191,6 +204,9 @@ public final class NoiseAnalysis {
       warnings.add(
           "Version 0.1.0 did not record which notifications only resolved alerts, so"
               + " those count too");
+    }
+    if (event.firing().stream().flatMap(alert -> answered.get(alert).stream()).noneMatch(period -> period.contains(event.at()))) {
+      unacknowledged++;
     }
     int atNight = night.has(event.at()) ? 1 : 0;
     add(receivers, event.receiverName(), 1, atNight);

@@ -11,6 +11,7 @@ import tocsin.server.replay.Night;
 /// How much each rule and receiver notified in a time range. A notification is one delivery with
 /// firing alerts to one integration.
 ///
+/// @param unacknowledged the notifications of which nobody acknowledged any alert
 /// @param rules by alert name, noisiest first; a notification counts for each name in it
 /// @param people the sums of their receivers, noisiest first
 /// @param days each date in the night's time zone
@@ -21,6 +22,7 @@ public record NoiseReport(
     Instant until,
     Night night,
     Count total,
+    int unacknowledged,
     List<Rule> rules,
     List<Count> receivers,
     List<Count> people,

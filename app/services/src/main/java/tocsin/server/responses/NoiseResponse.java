@@ -16,6 +16,7 @@ public record NoiseResponse(
     List<String> warnings,
     int notifications,
     int atNight,
+    int unacknowledged,
     Optional<Timing> timeToAcknowledge,
     Optional<Timing> timeToResolve,
     List<Rule> rules,

@@ -76,8 +76,8 @@ public final class NoiseCommand implements Callable<Integer> {
     out.line(report.summary());
     report.warnings().forEach(warning -> out.line("Incomplete: " + warning));
     out.line(
-        "Median time to acknowledge: %s, to resolve: %s"
-            .formatted(median(report.timeToAcknowledge()), median(report.timeToResolve())));
+        "Median time to acknowledge: %s, to resolve: %s. Never acknowledged: %d"
+            .formatted(median(report.timeToAcknowledge()), median(report.timeToResolve()), report.unacknowledged()));
     print(
         out,
         report.rules(),

@@ -1,4 +1,6 @@
 package tocsin.server.api.tocsin;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 import com.google.common.collect.Lists;
 import jakarta.ws.rs.GET;
@@ -79,15 +81,21 @@ public final class HeartbeatsResource {
     return ping(name);
   }
 
+  /// Raises the alert at once, until the next ping.
+  @POST
+  @Path("{name: .+}/fail")
+  public Response fail(@PathParam("name") String name) throws InterruptedException {
+    return report(name, heartbeats::fail);
+  }
+
   Response ping(String name) throws InterruptedException {
-    Heartbeat heartbeat =
-        heartbeats
-            .get(name)
-            .filter(HeartbeatsResource::isVisible)
-            .orElseThrow(() ->
-                JsonAnswer.refused(
-                    404, "the heartbeat " + Quoting.quote(name) + " does not exist"));
-    LoopCalls.await(loop, () -> heartbeats.ping(heartbeat));
+    return report(name, heartbeats::ping);
+  }
+
+  private Response report(String name, Function<Heartbeat, CompletionStage<Void>> write) throws InterruptedException {
+    Heartbeat heartbeat = heartbeats.get(name).filter(HeartbeatsResource::isVisible)
+        .orElseThrow(() -> JsonAnswer.refused(404, "the heartbeat " + Quoting.quote(name) + " does not exist"));
+    LoopCalls.await(loop, () -> write.apply(heartbeat));
     return JsonAnswer.of(new NameResponse(name));
   }
 

@@ -16,7 +16,7 @@ import tocsin.server.http.RouteTokens;
 /// Admits a heartbeat's token to its own ping, and a schedule's to its own export.
 public record OnCallTokens(Heartbeats heartbeats, Rosters rosters) implements RouteTokens {
   private static final Pattern PING =
-      Pattern.compile("(?:/api/tocsin/v1|/v2)/heartbeats/(.+)/ping/?");
+      Pattern.compile("(?:/api/tocsin/v1|/v2)/heartbeats/(.+)/(?:ping|fail)/?");
 
   private static final Pattern EXPORT =
       Pattern.compile("/api/tocsin/v1/schedules/(.+)/calendar\\.ics/?");

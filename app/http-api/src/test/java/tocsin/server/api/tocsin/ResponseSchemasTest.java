@@ -119,7 +119,7 @@ class ResponseSchemasTest {
           "GET heartbeats/{name}/ping",
           "POST heartbeats/{name}/ping",
           "PUT heartbeats/{name}/ping",
-          "PATCH heartbeats/{name}/ping",
+          "PATCH heartbeats/{name}/ping", "POST heartbeats/{name}/fail",
           "POST events",
           "POST events/{fingerprint}/resolve" ->
           NameResponse.class;
