@@ -12,6 +12,7 @@ import tocsin.config.ConfigDocument;
 import tocsin.config.ConfigSources;
 import tocsin.config.RoutingFragment;
 import tocsin.config.TimeIntervalReader;
+import tocsin.config.lint.SpellingLint;
 import tocsin.config.settings.MustacheFields;
 import tocsin.config.settings.Scopes;
 import tocsin.config.settings.TeamAccess;
@@ -208,6 +209,7 @@ public final class AlertmanagerFile {
     if (templates.isEmpty()) {
       return Optional.empty();
     }
+    SpellingLint.check(fields.node(), problems);
     warnings.addAll(TemplateTexts.check(fields.node(), templates.get(), problems));
     var wording = new TemplateWording(new OnCallTemplates(templates.get(), onCall), externalUrl);
     Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);

@@ -21,11 +21,13 @@ final class TemplateTexts {
           "(token|token_id|secret|secrets\\[\\d+]|password|key|credentials|api_url|webhook_url)$");
 
   private final Templates templates;
+  private final SampleRendering samples;
   private final Problems problems;
   private final List<String> warnings = new ArrayList<>();
 
   private TemplateTexts(Templates templates, Problems problems) {
     this.templates = templates;
+    this.samples = new SampleRendering(templates);
     this.problems = problems;
   }
 
@@ -53,7 +55,12 @@ final class TemplateTexts {
       templates.check(scalar.text());
       templates
           .missing(scalar.text())
-          .ifPresent(name -> warn(scalar, "template \"" + name + "\" not defined"));
+          .ifPresentOrElse(
+              name -> warn(scalar, "template \"" + name + "\" not defined"),
+              () ->
+                  samples
+                      .mistake(scalar.text())
+                      .ifPresent(mistake -> problems.advise(scalar, mistake)));
     } catch (TemplateException e) {
       if (STRICT.matcher(scalar.path()).matches()) {
         problems.add(scalar, "invalid template syntax: " + cause(scalar, e));

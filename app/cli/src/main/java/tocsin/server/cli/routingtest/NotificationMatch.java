@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
@@ -34,7 +35,12 @@ record NotificationMatch(
     var lines = new ArrayList<String>();
     for (int i = 0; i < Math.max(got.size(), check.expected().size()); i++) {
       if (i >= got.size()) {
-        lines.add("- notification " + (i + 1) + ": " + check.expected().get(i));
+        lines.add(
+            "- notification "
+                + (i + 1)
+                + ": "
+                + describe(check.expected().get(i))
+                + " was not sent");
       } else if (i >= check.expected().size()) {
         lines.add("+ notification " + (i + 1) + ": " + describe(got.get(i)));
       } else {
@@ -71,6 +77,21 @@ record NotificationMatch(
         + labels(sent, false)
         + " resolved "
         + labels(sent, true);
+  }
+
+  /// Only what the test specifies.
+  private static String describe(ExpectedNotification expected) {
+    return Stream.of(
+            expected.at().map(at -> "at " + DurationText.format(at)),
+            expected
+                .status()
+                .filter(_ -> expected.firing().isEmpty() && expected.resolved().isEmpty()),
+            expected.groupLabels().map(Labels::toString),
+            expected.firing().map(alerts -> "firing " + alerts),
+            expected.resolved().map(alerts -> "resolved " + alerts))
+        .flatMap(Optional::stream)
+        .reduce((left, right) -> left + " " + right)
+        .orElse("any notification");
   }
 
   private static String status(Notification sent) {

@@ -1,0 +1,132 @@
+package tocsin.config.alertmanager;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import tocsin.labels.Labels;
+import tocsin.metering.Pacing;
+import tocsin.template.TemplateData;
+import tocsin.template.TemplateException;
+import tocsin.template.Templates;
+import tocsin.text.Spelling;
+
+/// Renders templates for a firing and a resolved alert, to find what is wrong whatever the alerts
+/// are. An error that other labels could avoid is left alone.
+final class SampleRendering {
+  /// A template that needs more is not judged, so that it cannot delay a reload.
+  private static final long MAX_STEPS = 20_000;
+
+  private static final Pattern NO_FIELD =
+      Pattern.compile("can't evaluate field (\\w{1,60}) in type \\*?template\\.(\\w+)");
+  private static final Pattern STATUS =
+      Pattern.compile("\\b(?:eq|ne) +[$\\w]*\\.Status +\"(Firing|FIRING|Resolved|RESOLVED)\"");
+  private static final List<String> ALERT_FIELDS =
+      List.of(
+          "Status", "Labels", "Annotations", "StartsAt", "EndsAt", "GeneratorURL", "Fingerprint");
+  private static final List<String> DATA_FIELDS =
+      List.of(
+          "Receiver",
+          "Status",
+          "Alerts",
+          "GroupLabels",
+          "CommonLabels",
+          "CommonAnnotations",
+          "ExternalURL");
+  private static final List<TemplateData> SAMPLES = List.of(sample("firing"), sample("resolved"));
+
+  private final Templates templates;
+  private final Map<String, Optional<String>> known = new HashMap<>();
+
+  SampleRendering(Templates templates) {
+    this.templates = templates;
+  }
+
+  private static TemplateData sample(String status) {
+    Labels labels = Labels.of(Labels.ALERT_NAME, "Sample", "severity", "critical");
+    Labels annotations = Labels.of("summary", "A sample", "description", "A sample");
+    ZonedDateTime at = Instant.EPOCH.atZone(ZoneOffset.UTC);
+    var alert =
+        new TemplateData.AlertFacts(
+            status,
+            labels,
+            annotations,
+            at,
+            Optional.of(at).filter(_ -> status.equals("resolved")),
+            "http://localhost",
+            labels.fingerprint().toString());
+    return TemplateData.of(
+        new TemplateData.Facts(
+            "sample",
+            status,
+            List.of(alert),
+            "first notification",
+            labels,
+            labels,
+            annotations,
+            Labels.EMPTY,
+            "http://localhost"));
+  }
+
+  /// The mistake in a valid template, with its correction.
+  Optional<String> mistake(String template) {
+    return known.computeIfAbsent(
+        template,
+        _ ->
+            SAMPLES.stream()
+                .flatMap(sample -> missingField(template, sample).stream())
+                .findFirst()
+                .or(() ->
+                    STATUS
+                        .matcher(template)
+                        .results()
+                        .findFirst()
+                        .map(found ->
+                            "a status is never \"%s\"; write \"%s\""
+                                .formatted(
+                                    found.group(1), found.group(1).toLowerCase(Locale.ROOT)))));
+  }
+
+  private Optional<String> missingField(String template, TemplateData sample) {
+    String error = Pacing.within(MAX_STEPS, () -> error(template, sample));
+    return NO_FIELD
+        .matcher(error)
+        .results()
+        .findFirst()
+        .map(found -> {
+          String field = found.group(1);
+          return "this template will fail, because there is no field ."
+              + field
+              + " here"
+              + correction(field, found.group(2));
+        });
+  }
+
+  private String error(String template, TemplateData sample) {
+    try {
+      var _ = templates.expandText(template, sample);
+      return "";
+    } catch (TemplateException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private static String correction(String field, String type) {
+    if (type.equals("Data") && ALERT_FIELDS.contains(field)) {
+      String common =
+          DATA_FIELDS.contains("Common" + field) ? "write .Common" + field + ", or " : "";
+      return "; " + common + "use it inside range .Alerts";
+    }
+    if (type.equals("Alert") && DATA_FIELDS.contains(field)) {
+      return "; inside range .Alerts, write $." + field;
+    }
+    return Spelling.nearest(field, type.equals("Alert") ? ALERT_FIELDS : DATA_FIELDS)
+        .map(near -> "; write ." + near)
+        .orElse("");
+  }
+}
