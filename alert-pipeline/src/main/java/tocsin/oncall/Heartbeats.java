@@ -157,7 +157,11 @@ public final class Heartbeats {
   private Optional<Entry> failure(Heartbeat heartbeat) {
     Instant ping = entry(heartbeat).flatMap(Entry::lastPing).orElse(Instant.MIN);
     return map.get(heartbeat.name() + FAILURE)
-        .filter(entry -> entry.lastPing().filter(at -> at.isAfter(ping) && !Instants.isFromFuture(at, loop.now())).isPresent());
+        .filter(entry ->
+            entry
+                .lastPing()
+                .filter(at -> at.isAfter(ping) && !Instants.isFromFuture(at, loop.now()))
+                .isPresent());
   }
 
   /// Takes an alert that a sender or a rule has sent, changed or not, as a ping.
@@ -215,7 +219,11 @@ public final class Heartbeats {
     Instant due =
         ping.or(() -> entry.map(Entry::since)).orElse(loop.now()).plus(heartbeat.timeout());
     State inTime = ping.isPresent() ? State.OK : State.WAITING;
-    return new Status(heartbeat, loop.now().isAfter(due) || failure(heartbeat).isPresent() ? State.MISSING : inTime, ping, due);
+    return new Status(
+        heartbeat,
+        loop.now().isAfter(due) || failure(heartbeat).isPresent() ? State.MISSING : inTime,
+        ping,
+        due);
   }
 
   private void schedule() {
@@ -247,7 +255,8 @@ public final class Heartbeats {
       }
       failure(each)
           .filter(entry -> entry.confirmedAt().plus(CONFIRM_INTERVAL).isBefore(now))
-          .ifPresent(entry -> map.put(each.name() + FAILURE, new Entry(entry.since(), entry.lastPing(), now)));
+          .ifPresent(entry ->
+              map.put(each.name() + FAILURE, new Entry(entry.since(), entry.lastPing(), now)));
       Status status = status(each);
       statuses.add(status);
       Optional<Alert> firing = notices.firing(each.labels());
@@ -275,7 +284,9 @@ public final class Heartbeats {
 
   private boolean mayStart(Status status) {
     Duration grace = Collections.min(List.of(status.heartbeat().timeout(), MAX_GRACE));
-    boolean isOverdue = loop.now().isAfter(status.dueAt().plus(REPLICATION)) && loop.now().isAfter(listeningSince.plus(grace));
+    boolean isOverdue =
+        loop.now().isAfter(status.dueAt().plus(REPLICATION))
+            && loop.now().isAfter(listeningSince.plus(grace));
     return (isOverdue || failure(status.heartbeat()).isPresent())
         && cluster.isInformed()
         && !cluster.hasStalled();
@@ -283,14 +294,15 @@ public final class Heartbeats {
 
   private Labels annotations(Status status) {
     String name = status.heartbeat().name();
-    String summary = failure(status.heartbeat()).flatMap(Entry::lastPing)
-        .map(at -> "The job of the heartbeat %s failed at %s".formatted(name, BuiltInAlerts.text(at)))
-        .orElse("The heartbeat %s was due at %s".formatted(name, BuiltInAlerts.text(status.dueAt())));
+    String summary =
+        failure(status.heartbeat())
+            .flatMap(Entry::lastPing)
+            .map(at ->
+                "The job of the heartbeat %s failed at %s".formatted(name, BuiltInAlerts.text(at)))
+            .orElse(
+                "The heartbeat %s was due at %s"
+                    .formatted(name, BuiltInAlerts.text(status.dueAt())));
     String last = status.lastPingAt().map(BuiltInAlerts::text).orElse("never");
-    return Labels.of(
-        Map.of(
-            "summary", summary,
-            "last_ping",
-            last));
+    return Labels.of(Map.of("summary", summary, "last_ping", last));
   }
 }

@@ -665,6 +665,7 @@ paths:
                 to: {type: string, format: date-time, description: Defaults to now. At most a year after from}
                 rules: {type: string, description: The text of a rule file; defaults to the loaded rules}
                 file: {type: string, description: The loaded file that rules replaces; defaults to all}
+                ruleFiles: {type: object, additionalProperties: {type: string}, description: "Texts by path. Each replaces the loaded file whose path ends most like it, or is added"}
                 config: {type: string, description: The text of an alertmanager.yml}
                 compare: {type: boolean, description: Also replay the current configuration}
                 night: {type: string, description: "Defaults to 22:00-06:00"}
@@ -699,6 +700,20 @@ paths:
       summary: Get a replay's report as a page
       responses:
         "200": {$ref: "#/components/responses/Page"}
+        "409": {description: "The replay is waiting or running, has failed or was cancelled", content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/replay/{id}/report.md:
+    get:
+      summary: Get a replay's report as Markdown
+      responses:
+        "200": {description: OK, content: {text/markdown: {schema: {type: string}}}}
+        "409": {description: "The replay is waiting or running, has failed or was cancelled", content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/replay/{id}/report.txt:
+    get:
+      summary: Get a replay's report as text
+      responses:
+        "200": {description: OK, content: {text/plain: {schema: {type: string}}}}
         "409": {description: "The replay is waiting or running, has failed or was cancelled", content: {application/json: {schema: {$ref: "#/components/schemas/Replay"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/shadow:
@@ -1404,9 +1419,22 @@ components:
         from: {type: string, format: date-time}
         to: {type: string, format: date-time}
         verdict: {type: string}
+        lost: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
+        delayed: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
+        newlyWoken: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
         night: {type: string}
         before: {$ref: "#/components/schemas/ReplayRun"}
         after: {$ref: "#/components/schemas/ReplayRun"}
+    ChangedPage:
+      type: object
+      required: [labels, receiver, person, at, acknowledged, delaySeconds]
+      properties:
+        labels: {type: object, additionalProperties: {type: string}}
+        receiver: {type: string}
+        person: {type: string, description: "Whose receiver it is, or empty"}
+        at: {type: string, format: date-time}
+        acknowledged: {type: boolean}
+        delaySeconds: {type: integer}
     ReplayRun:
       type: object
       required: [rules, tookSeconds, fired, notifications, notificationsAtNight, firedByAlertAndDay, notificationsByReceiverAndDay, episodes, moreEpisodes, notificationList, moreNotifications, failing]

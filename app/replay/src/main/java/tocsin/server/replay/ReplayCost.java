@@ -70,6 +70,7 @@ final class ReplayCost {
 
   private static long of(Run run) {
     return run.episodes().stream().mapToLong(each -> ofItem(each.labels())).sum()
+        + run.firstPages().stream().mapToLong(each -> ofItem(each.labels())).sum()
         + run.notices().stream().mapToLong(each -> ofItem(each.groupLabels())).sum()
         + ITEM_BYTES
             * Stream.concat(run.fired().values().stream(), run.pages().values().stream())

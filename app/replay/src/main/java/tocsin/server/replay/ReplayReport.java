@@ -38,6 +38,7 @@ public record ReplayReport(Instant from, Instant to, Night night, Run after, Opt
       long moreEpisodes,
       List<Notice> notices,
       long moreNotices,
+      List<FirstPage> firstPages,
       Map<String, String> failing,
       int rules,
       Duration took,

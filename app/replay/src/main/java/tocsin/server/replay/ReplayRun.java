@@ -75,6 +75,7 @@ public final class ReplayRun {
   private final Map<Fingerprint, Episode> firing = new HashMap<>();
   private final List<Episode> episodes = new ArrayList<>();
   private final List<Notice> notices = new ArrayList<>();
+  private final FirstPages firstPages;
   private long moreEpisodes;
   private long moreNotices;
 
@@ -204,6 +205,7 @@ public final class ReplayRun {
     this.timeline = timeline;
     this.episodeBytes = listBytes;
     this.noticeBytes = listBytes;
+    this.firstPages = new FirstPages(listBytes);
     this.input = input;
     this.change = change;
     this.peopleByReceiver = change.onCall().peopleByReceiver();
@@ -244,6 +246,7 @@ public final class ReplayRun {
         change.routing().map(config -> new VirtualPipeline(loop, config, this::notified));
 
     pipeline.ifPresent(target -> target.use(change.onCall(), change.overrides()));
+    pipeline.ifPresent(target -> firstPages.watch(target.pipeline(), loop::now));
     pipeline.ifPresent(target -> recorded.schedule(loop, target));
     Instant rulesStart = input.from().minus(change.warmUp());
     while (loop.now().isBefore(rulesStart)) {
@@ -351,6 +354,7 @@ public final class ReplayRun {
   }
 
   private void notified(VirtualPipeline.Page page) {
+    firstPages.notified(page.notification(), page.at());
     if (page.at().isBefore(input.from())) {
       return;
     }
@@ -409,6 +413,9 @@ public final class ReplayRun {
     if (change.routing().isPresent()) {
       warnings.addAll(historyWarnings());
     }
+    if (firstPages.isCut()) {
+      warnings.add("Too many pages to compare; choose a shorter range");
+    }
     int rules = change.groups().stream().mapToInt(group -> group.rules().size()).sum();
     return new Run(
         fired,
@@ -419,6 +426,7 @@ public final class ReplayRun {
         moreEpisodes,
         notices,
         moreNotices,
+        firstPages.all(peopleByReceiver),
         failures.errors(),
         rules,
         Duration.ofNanos(input.nanos().getAsLong() - began),

@@ -29,6 +29,7 @@ import tocsin.server.replay.ReplayReport.Run;
 public record ReplaySummary(
     String sentence,
     boolean compares,
+    PageChanges pages,
     List<Line> receivers,
     List<Line> people,
     List<Line> alerts,
@@ -69,9 +70,11 @@ public record ReplaySummary(
             after,
             (run, name) -> sum(run.fired().getOrDefault(name, Collections.emptySortedMap())),
             (_, _) -> 0);
+    PageChanges pages = PageChanges.of(report);
     return new ReplaySummary(
-        sentence(report, receivers),
+        sentence(report, receivers, pages),
         before.isPresent(),
+        pages,
         receivers,
         lines(
             names(before, after, Run::people),
@@ -80,7 +83,7 @@ public record ReplaySummary(
             (run, name) -> pages(run, name).firing(),
             (run, name) -> pages(run, name).atNight()),
         alerts,
-        after.scope(),
+        after.scope() + (before.isPresent() ? ". The text of messages is not compared" : ""),
         warnings(report));
   }
 
@@ -138,7 +141,15 @@ public record ReplaySummary(
     return lines;
   }
 
-  private static String sentence(ReplayReport report, List<Line> receivers) {
+  /// What becomes of pages comes before any count.
+  private static String sentence(ReplayReport report, List<Line> receivers, PageChanges pages) {
+    String safety = pages.sentence();
+    return safety.isEmpty()
+        ? counts(report, receivers, true)
+        : safety + ". " + counts(report, receivers, false);
+  }
+
+  private static String counts(ReplayReport report, List<Line> receivers, boolean hasSamePages) {
     int before = receivers.stream().mapToInt(Line::before).sum();
     int after = receivers.stream().mapToInt(Line::after).sum();
     int nightBefore = receivers.stream().mapToInt(Line::nightBefore).sum();
@@ -161,7 +172,8 @@ public record ReplaySummary(
       return "Different alerts, same total: " + total;
     }
     boolean same =
-        Set.copyOf(old.notices()).equals(Set.copyOf(changed.notices()))
+        hasSamePages
+            && Set.copyOf(old.notices()).equals(Set.copyOf(changed.notices()))
             && !differ(old, changed, episode -> since(report.from(), episode));
     return (same ? "No change: " : "Different timing or contents, same total: ") + total;
   }

@@ -31,6 +31,7 @@ public final class ReplayText {
     out.append("Replay from ").append(report.from()).append(" to ").append(report.to());
     ReplaySummary verdict = ReplaySummary.of(report);
     out.append("\n").append(verdict.sentence()).append(".\n");
+    verdict.pages().lines().forEach(line -> out.append("  ").append(line).append('\n'));
     verdict.warnings().forEach(warning -> out.append("Warning: ").append(warning).append('\n'));
     out.append(verdict.scope()).append(".\n");
     totals("receiver", verdict.receivers());

@@ -3,6 +3,7 @@ package tocsin.server.replay;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -32,7 +33,6 @@ public final class Replays implements AutoCloseable {
   private final LinkedHashMap<String, Job> jobs = new LinkedHashMap<>();
   private final ExecutorService worker =
       Executors.newSingleThreadExecutor(Thread.ofPlatform().name("replay").daemon().factory());
-  private long asked;
 
   /// A requested replay.
   ///
@@ -40,6 +40,7 @@ public final class Replays implements AutoCloseable {
   /// @param routing the same for alertmanager.yml, without its secrets, because viewers can read it
   /// @param parsedBytes the memory of what was parsed from the texts
   /// @param scope what it reads; empty for everything
+  /// @param changed the names of the files or groups that were submitted
   public record ReplayRequest(
       Input input,
       Change after,
@@ -47,7 +48,8 @@ public final class Replays implements AutoCloseable {
       Optional<Rules> rules,
       Optional<String> routing,
       long parsedBytes,
-      Optional<Scope> scope) {
+      Optional<Scope> scope,
+      List<String> changed) {
 
     private boolean isWithin(Optional<Scope> reader) {
       return reader.isEmpty() || scope.filter(reader.get()::includes).isPresent();
@@ -62,7 +64,8 @@ public final class Replays implements AutoCloseable {
           rules,
           routing,
           0,
-          scope);
+          scope,
+          changed);
     }
 
     private long bytes() {
@@ -169,7 +172,7 @@ public final class Replays implements AutoCloseable {
           || (unfinished > 0 && unfinished + wanted.bytes() > limit(wanted))) {
         return Optional.empty();
       }
-      job = new Job("r" + ++asked, wanted);
+      job = new Job(UUID.randomUUID().toString(), wanted);
       jobs.put(job.id(), job);
       job.charge(wanted.bytes());
       makeRoomFor(job);

@@ -114,7 +114,7 @@ class RecordedRunTest {
 
     assertThat(ReplaySummary.of(report).sentence())
         .startsWith(
-            "This change would have sent 0 notifications instead of "
+            "23 pages would be lost. This change would have sent 0 notifications instead of "
                 + sent.stream().filter(Notice::firing).count());
   }
 

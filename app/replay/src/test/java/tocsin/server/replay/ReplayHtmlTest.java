@@ -38,6 +38,7 @@ final class ReplayHtmlTest {
         0,
         List.of(new Notice(NOON, text, text, labels, false, text, 1)),
         0,
+        List.of(new FirstPage(labels, text, text, NOON, NOON, NOON, true)),
         Map.of(text, text),
         4,
         Duration.ofMillis(1_500),

@@ -60,7 +60,7 @@ public record MemberReplayFactory(
     implements ReplayResource.ReplayFactory {
   @Override
   public ReplayRequest of(
-      ReplayResource.ReplayRange range, Optional<Rules> rules, Optional<String> routing)
+      ReplayResource.ReplayRange range, List<Rules> rules, Optional<String> routing)
       throws InterruptedException {
     Configuration now = config.current();
     RuleSettings settings = RulesPart.settings(now.settings(), externalUrl);
@@ -76,10 +76,10 @@ public record MemberReplayFactory(
             .withSources(now.settings().perSource());
     var problems = new Problems();
     long chargedBefore = RequestMemory.charged();
-    List<RuleGroupSpec> groups =
-        rules
-            .map(text -> routed.withDefaults(groups(text, running, scope, problems), settings))
-            .orElse(running);
+    List<RuleGroupSpec> groups = running;
+    for (Rules file : rules) {
+      groups = routed.withDefaults(groups(file, groups, scope, problems), settings);
+    }
     Optional<SubmittedRouting> submitted =
         routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
     OnCallConfig onCall =
@@ -109,10 +109,14 @@ public record MemberReplayFactory(
             .withSources(now.settings().perSource())
             .withWarnings(problems),
         range.compares() ? Optional.of(before) : Optional.empty(),
-        rules,
+        rules.stream().findFirst(),
         submitted.map(SubmittedRouting::printed),
         RequestMemory.charged() - chargedBefore,
-        scope);
+        scope,
+        Stream.concat(
+                rules.stream().map(each -> each.file().orElse("all rules")),
+                routing.map(_ -> "alertmanager.yml").stream())
+            .toList());
   }
 
   /// The loaded groups in the request's scope.

@@ -16,6 +16,7 @@ import tocsin.server.explain.RuleSource;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RulesPart;
+import tocsin.server.replay.AffectedGroups;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
@@ -77,22 +78,26 @@ public record MemberTrials(
         loaded.settings().outgoing().alerting().relabel());
   }
 
-  /// Only this group is evaluated. The alerts of all others come from the history, which is much
-  /// faster, and they still inhibit and share notifications.
+  /// Only this group and those that it affects are evaluated. The alerts of all others come from
+  /// the history, which is much faster, and they still inhibit and share notifications.
   @Override
   public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
       throws InterruptedException {
-    ReplayRequest running = replays.of(range, Optional.empty(), Optional.empty());
+    ReplayRequest running = replays.of(range, List.of(), Optional.empty());
     Input all = running.input();
-    List<RuleGroupSpec> before = withDefaults(stored);
-    List<RuleGroupSpec> after = withDefaults(List.of(draft));
+    List<RuleGroupSpec> edited = Stream.concat(stored.stream(), Stream.of(draft)).toList();
+    List<RuleGroupSpec> affected = AffectedGroups.of(edited, running.after().groups());
+    List<RuleGroupSpec> before =
+        Stream.concat(withDefaults(stored).stream(), affected.stream()).toList();
+    List<RuleGroupSpec> after =
+        Stream.concat(withDefaults(List.of(draft)).stream(), affected.stream()).toList();
     Recording recorded = all.recording();
     var input =
         new Input(
             replays.storages().get().open(Stream.concat(before.stream(), after.stream()).toList()),
             new Recording(
                 recorded.history(),
-                Recording.alertNames(stored, List.of(draft)),
+                Recording.alertNames(before, after),
                 recorded.stored(),
                 recorded.relabel(),
                 recorded.warnings()),
@@ -110,6 +115,7 @@ public record MemberTrials(
         Optional.empty(),
         Optional.empty(),
         RequestMemory.charged(),
-        running.scope());
+        running.scope(),
+        List.of("the group " + draft.name()));
   }
 }

@@ -147,6 +147,37 @@ class RuleEditorTest {
   }
 
   @Test
+  void aReplayEvaluatesTheGroupsThatReadTheDraft() throws Throwable {
+    String records = "{name: g, rules: [{record: 'room:level', expr: 'vector(1)'}]}";
+    expect(202, shop.post(path("records"), records));
+    expect(
+        202,
+        shop.post(path("readers"), "{name: g, rules: [{alert: RoomHot, expr: 'room:level > 5'}]}"));
+
+    eventually(
+        () -> assertThat(expect(200, shop.get("/api/v1/rules"))).contains("RoomHot", "room:level"));
+    String page =
+        expect(
+            200,
+            press(
+                shop,
+                "",
+                open("records"),
+                "do",
+                "replay",
+                "last",
+                "1h",
+                "text",
+                records.replace("(1)", "(9)")));
+
+    String link = page.replaceFirst("(?s).*(/rules/replay/[0-9a-f-]{36}).*", "$1");
+    eventually(() ->
+        assertThat(expect(200, shop.get(link)))
+            .contains("the group g", "Replayed 2 rules")
+            .doesNotContain("No change:"));
+  }
+
+  @Test
   void aReplayComparesTheDraftWithTheStoredGroupAndSavesNothing() throws Throwable {
     String never = TEXT.replace("Always", "Replayed").replace("> 0", "> missing_metric");
     expect(202, shop.post(path("replay"), never));
@@ -165,7 +196,7 @@ class RuleEditorTest {
                 "text",
                 never.replace("missing_metric", "0")));
 
-    String link = page.replaceFirst("(?s).*(/rules/replay/r\\d+).*", "$1");
+    String link = page.replaceFirst("(?s).*(/rules/replay/[0-9a-f-]{36}).*", "$1");
     eventually(() ->
         assertThat(expect(200, shop.get(link)))
             .containsPattern("This change would have sent \\d+ notifications? instead of"));

@@ -109,9 +109,8 @@ final class TeamIsolationTest {
       String receiver,
       String replay,
       String ruleFile) {
-    /// Without that of the replay, which is short enough to occur by chance.
     List<String> ids() {
-      return List.of(fingerprint, silence, notebook, outbox);
+      return List.of(fingerprint, silence, notebook, outbox, replay);
     }
 
     List<String> pathValues() {
@@ -481,7 +480,7 @@ final class TeamIsolationTest {
             "0123456789abcdef",
             ofA.group().replace(NAME, "gamma"),
             "gamma/hook",
-            "r999",
+            id,
             "gamma.yml");
     List<Call> real = calls(operation, ofA);
     List<Call> control = calls(operation, madeUp);
@@ -489,8 +488,11 @@ final class TeamIsolationTest {
       Call call = real.get(i);
       if (!call.equals(control.get(i))) {
         int status = check(operation, call, List.of(TEXT));
-        if (call.method().equals("GET") && status != control.get(i).send(b).statusCode()) {
-          failures.add(call + " shows by its status " + status + " that something exists");
+        var absent = call.method().equals("GET") ? control.get(i).send(b) : null;
+        if (absent != null && status != absent.statusCode()) {
+          failures.add(
+              "%s shows by its status %d that something exists; otherwise it is %d: %s"
+                  .formatted(call, status, absent.statusCode(), absent.body()));
         }
       }
     }

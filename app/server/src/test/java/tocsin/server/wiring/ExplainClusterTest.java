@@ -214,7 +214,12 @@ class ExplainClusterTest {
                 Instant.now().minusSeconds(3_600),
                 "{route: {receiver: none}, receivers: [{name: none}]}"));
 
-    await(members.getFirst(), "/rules/replay/r1", "0 notifications instead of 1");
-    assertThat(get("/rules/replay/r1")).contains("the alert history has no events before");
+    String page = "/rules/replay/" + JSON.readTree(get(API + "/replay")).findPath("id").asText();
+    await(members.getFirst(), page, "0 notifications instead of 1");
+    assertThat(get(page))
+        .contains(
+            "A change to alertmanager.yml",
+            "Lost: NodeDown",
+            "the alert history has no events before");
   }
 }

@@ -1,8 +1,8 @@
 package tocsin.server.explain;
-import com.google.common.collect.Range;
+
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-
+import com.google.common.collect.Range;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -123,7 +123,7 @@ public final class NoiseAnalysis {
         until,
         night,
         sum("total", receivers),
- unacknowledged,
+        unacknowledged,
         rules.entrySet().stream()
             .map(each -> summarize(each.getKey(), each.getValue(), since))
             .sorted(Comparator.comparing(NoiseReport.Rule::count, NOISIEST))
@@ -169,7 +169,9 @@ public final class NoiseAnalysis {
     rule.fired++;
     if (occurrence.acknowledgedAt().isPresent()) {
       memory.grow(ALERT_BYTES);
-      answered.put(occurrence.labels().fingerprint(), Range.closed(start, occurrence.endedAt().orElse(Instant.MAX)));
+      answered.put(
+          occurrence.labels().fingerprint(),
+          Range.closed(start, occurrence.endedAt().orElse(Instant.MAX)));
     }
     occurrence
         .acknowledgedAt()
@@ -205,7 +207,9 @@ public final class NoiseAnalysis {
           "Version 0.1.0 did not record which notifications only resolved alerts, so"
               + " those count too");
     }
-    if (event.firing().stream().flatMap(alert -> answered.get(alert).stream()).noneMatch(period -> period.contains(event.at()))) {
+    if (event.firing().stream()
+        .flatMap(alert -> answered.get(alert).stream())
+        .noneMatch(period -> period.contains(event.at()))) {
       unacknowledged++;
     }
     int atNight = night.has(event.at()) ? 1 : 0;

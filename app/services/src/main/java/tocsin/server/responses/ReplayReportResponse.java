@@ -1,6 +1,7 @@
 package tocsin.server.responses;
 
 import com.google.common.collect.Lists;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
@@ -8,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import tocsin.server.explain.NoiseReport.Count;
+import tocsin.server.replay.FirstPage;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.ReplayReport.Pages;
 import tocsin.server.replay.ReplaySummary;
@@ -17,6 +19,9 @@ public record ReplayReportResponse(
     Instant from,
     Instant to,
     String verdict,
+    List<ChangedPage> lost,
+    List<ChangedPage> delayed,
+    List<ChangedPage> newlyWoken,
     String scope,
     boolean complete,
     List<String> warnings,
@@ -39,6 +44,14 @@ public record ReplayReportResponse(
       long moreNotifications,
       Map<String, String> failing) {}
 
+  public record ChangedPage(
+      Map<String, String> labels,
+      String receiver,
+      String person,
+      Instant at,
+      boolean acknowledged,
+      long delaySeconds) {}
+
   public record Episode(
       String alert, Map<String, String> labels, Instant start, Optional<Instant> end) {}
 
@@ -58,12 +71,25 @@ public record ReplayReportResponse(
         report.from(),
         report.to(),
         verdict.sentence(),
+        Lists.transform(verdict.pages().lost(), page -> changed(page, Duration.ZERO)),
+        Lists.transform(verdict.pages().delayed(), delay -> changed(delay.page(), delay.by())),
+        Lists.transform(verdict.pages().woken(), page -> changed(page, Duration.ZERO)),
         verdict.scope(),
         verdict.warnings().isEmpty(),
         verdict.warnings(),
         report.night().toString(),
         report.before().map(ReplayReportResponse::run),
         run(report.after()));
+  }
+
+  private static ChangedPage changed(FirstPage page, Duration delay) {
+    return new ChangedPage(
+        page.labels().toMap(),
+        page.receiver(),
+        page.person(),
+        page.at(),
+        page.acknowledged(),
+        delay.toSeconds());
   }
 
   private static Run run(ReplayReport.Run run) {

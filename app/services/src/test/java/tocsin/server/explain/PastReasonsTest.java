@@ -12,6 +12,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.history.DiskHistory;
 import tocsin.history.Event;
 import tocsin.history.Event.Kind;
@@ -224,5 +226,26 @@ final class PastReasonsTest {
     assertThat(noise.receivers()).isEmpty();
     assertThat(noise.warnings())
         .contains("Notifications that shadow mode only recorded are not counted: 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true,0", "false,1"})
+  void theNoiseReportCountsWhatNobodyAcknowledged(boolean acknowledges, int expected)
+      throws Exception {
+    try (var history =
+        new DiskHistory(folder, HistorySettings.standalone(1 << 20), new PrometheusRegistry())) {
+      history.add(RECEIVED);
+      history.add(
+          inGroup(30, Kind.DELIVERED, "pager/webhook[0]", new Detail.Note("ok"))
+              .with(new EventData.Sent(1)));
+      if (acknowledges) {
+        history.add(inGroup(40, Kind.ACKNOWLEDGED, "", new Detail.Quote("by ana")));
+      }
+    }
+    var source = new HistoryOnly(EventStore.read(folder));
+    assertThat(
+            NoiseAnalysis.report(source, new Parameters(Map.of(), _ -> List.of(), at(60)))
+                .unacknowledged())
+        .isEqualTo(expected);
   }
 }

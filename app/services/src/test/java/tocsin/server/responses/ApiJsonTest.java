@@ -79,6 +79,7 @@ class ApiJsonTest {
             0,
             List.of(),
             0,
+            List.of(),
             Map.of(),
             1,
             Duration.ZERO,

@@ -25,7 +25,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
 
   @Override
   public ReplayRequest of(
-      ReplayResource.ReplayRange range, Optional<Replays.Rules> rules, Optional<String> config) {
+      ReplayResource.ReplayRange range, List<Replays.Rules> files, Optional<String> config) {
+    Optional<Replays.Rules> rules = files.stream().findFirst();
     var input =
         new Input(
             new MemorySeries(),
@@ -43,7 +44,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
         rules,
         config,
         0,
-        Optional.empty());
+        Optional.empty(),
+        List.of("rules.yml"));
   }
 
   private static Change change(String text) {

@@ -77,7 +77,10 @@ public final class NoiseCommand implements Callable<Integer> {
     report.warnings().forEach(warning -> out.line("Incomplete: " + warning));
     out.line(
         "Median time to acknowledge: %s, to resolve: %s. Never acknowledged: %d"
-            .formatted(median(report.timeToAcknowledge()), median(report.timeToResolve()), report.unacknowledged()));
+            .formatted(
+                median(report.timeToAcknowledge()),
+                median(report.timeToResolve()),
+                report.unacknowledged()));
     print(
         out,
         report.rules(),

@@ -26,6 +26,15 @@ public final class TocsinApi {
     return json(http.get(BASE + path));
   }
 
+  /// Reads a response that is not JSON.
+  public String text(String path) {
+    Response response = http.get(BASE + path);
+    if (!response.isSuccess()) {
+      json(response); // throws the server's error
+    }
+    return response.body();
+  }
+
   /// Reads a route that Alertmanager lacks; a missing node from it.
   public JsonNode optional(String path) {
     Response response = http.get(BASE + path);

@@ -1,5 +1,6 @@
 package tocsin.server.cli.rules;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -8,8 +9,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,13 +40,13 @@ import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.replay.Night;
+import tocsin.server.replay.PageChanges;
 import tocsin.server.replay.Recording;
-import tocsin.server.replay.ReplayHtml;
+import tocsin.server.replay.ReplayFormat;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun;
 import tocsin.server.replay.ReplayRun.Change;
-import tocsin.server.replay.ReplayText;
 import tocsin.server.replay.TimeInput;
 import tocsin.server.responses.ApiJson;
 import tocsin.server.responses.ReplayReportResponse;
@@ -57,6 +61,12 @@ import tocsin.yaml.Problems;
     description = "Show which notifications a change to rules or routing would have caused.")
 public final class Replay implements Callable<Integer> {
   private static final int INCOMPLETE = 3;
+  private static final int UNSAFE = 4;
+
+  /// With one of these, the replay runs here.
+  private static final List<String> LOCAL_FLAGS =
+      List.of(
+          "--data", "--url", "--before.rules", "--before.config.file", "--before.tocsin.config");
 
   private static final Network.Limits STORAGE_LIMITS =
       new Network.Limits(Duration.ofSeconds(10), Duration.ofMinutes(5), 256 << 20);
@@ -107,6 +117,16 @@ public final class Replay implements Callable<Integer> {
   Optional<Path> beforeConfig = Optional.empty();
 
   @Option(
+      names = "--before.tocsin.config",
+      description = "Schedules and escalations to compare with.")
+  Optional<Path> beforeTocsinConfig = Optional.empty();
+
+  @Option(
+      names = "--fail-on",
+      description = "Exit with status 4 if a page is lost; with delayed, also if one comes later.")
+  Optional<String> failOn = Optional.empty();
+
+  @Option(
       names = "--night",
       defaultValue = "22:00-06:00",
       description = "Hours that count as night.")
@@ -121,7 +141,7 @@ public final class Replay implements Callable<Integer> {
   @Option(names = "--interval", defaultValue = "1m", description = "Default evaluation interval.")
   String interval = "1m";
 
-  @Option(names = "--format", defaultValue = "text", description = "text, json or html.")
+  @Option(names = "--format", defaultValue = "text", description = "text, markdown, json or html.")
   String format = "text";
 
   @Option(names = "--out", description = "Output file (default: standard output).")
@@ -138,8 +158,14 @@ public final class Replay implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (!List.of("text", "json", "html").contains(format)) {
-      throw new CommandException("--format: expected text, json or html, got " + format);
+    if (!List.of("text", "markdown", "json", "html").contains(format)) {
+      throw new CommandException("--format: expected text, markdown, json or html, got " + format);
+    }
+    if (globals.wantsJson() && !isGiven("--format")) {
+      format = "json";
+    }
+    if (failOn.filter(kind -> !List.of("lost", "delayed").contains(kind)).isPresent()) {
+      throw new CommandException("--fail-on: expected lost or delayed, got " + failOn.get());
     }
     if (rules.isEmpty() && config.isEmpty()) {
       throw new CommandException("expected --rules, --config.file or both");
@@ -148,6 +174,16 @@ public final class Replay implements Callable<Integer> {
     Instant start = time("--from", from, end);
     if (!start.isBefore(end)) {
       throw new CommandException("start time is not before end time");
+    }
+    if (namesMember()) {
+      Optional<String> local = LOCAL_FLAGS.stream().filter(this::isGiven).findFirst();
+      if (local.isEmpty()) {
+        return onMember(start, end);
+      }
+      globals
+          .streams()
+          .err()
+          .print("Note: with " + local.get() + ", the replay runs here and not on the member.\n");
     }
     var client =
         new Network.Rules(
@@ -161,9 +197,66 @@ public final class Replay implements Callable<Integer> {
     }
   }
 
+  /// An address in amtool's configuration file does not count, since it is meant for other
+  /// commands.
+  private boolean namesMember() {
+    for (CommandSpec each = spec; each != null; each = each.parent()) {
+      if (each.commandLine().getParseResult().hasMatchedOption("--alertmanager.url")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int onMember(Instant start, Instant end) throws InterruptedException {
+    for (String flag : List.of("--tocsin.config", "--interval")) {
+      if (isGiven(flag)) {
+        throw new CommandException(
+            flag
+                + " cannot be used with --alertmanager.url, which compares --rules and"
+                + " --config.file with what the member runs");
+      }
+    }
+    var replay = MemberReplay.run(globals, start, end, night(), rules, config);
+    write(replay::report, replay::render);
+    return status(
+        !replay.report().path("lost").isEmpty(),
+        !replay.report().path("delayed").isEmpty(),
+        replay.report().path("warnings").valueStream().map(JsonNode::asText).toList());
+  }
+
+  private int status(boolean loses, boolean delays, List<String> warnings) {
+    if (failOn.filter(kind -> loses || (delays && kind.equals("delayed"))).isPresent()) {
+      globals
+          .streams()
+          .err()
+          .print("The change would " + (loses ? "lose" : "delay") + " a page.\n");
+      return UNSAFE;
+    }
+    if (strict && !warnings.isEmpty()) {
+      globals.streams().err().print("The replay is incomplete. " + warnings.getFirst() + "\n");
+      return INCOMPLETE;
+    }
+    return 0;
+  }
+
   private int replay(Instant start, Instant end, Settings own, Network network)
       throws InterruptedException {
-    boolean compares = !beforeRules.isEmpty() || beforeConfig.isPresent();
+    boolean compares =
+        !beforeRules.isEmpty() || beforeConfig.isPresent() || beforeTocsinConfig.isPresent();
+    if (failOn.isPresent() && (!compares || config.isEmpty())) {
+      throw new CommandException(
+          "--fail-on needs --config.file, and --alertmanager.url or a --before flag to compare"
+              + " with");
+    }
+    if (compares && tocsinConfig.isPresent() && beforeTocsinConfig.isEmpty()) {
+      globals
+          .streams()
+          .err()
+          .print(
+              "Note: without --before.tocsin.config, schedules and escalations are the same on both"
+                  + " sides.\n");
+    }
     Change changed = change(rules, config, own);
     for (PerSource entry : changed.perSource()) {
       if (changed.groups().stream()
@@ -193,25 +286,24 @@ public final class Replay implements Callable<Integer> {
     var report =
         new ReplayReport(
             start, end, input.night(), run(input, changed, compares ? "after" : "replay"), before);
-    write(report);
+    write(
+        () -> ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)),
+        each -> each.render(report));
     // A failed query is only a warning of the report, so the command itself does not fail.
     if (report.after().warnings().stream().anyMatch(each -> each.contains("status 401"))) {
       url.map(address -> globals.server(address).loginAdvice())
           .ifPresent(globals.streams().err()::print);
     }
-    if (strict && !report.after().warnings().isEmpty()) {
-      globals
-          .streams()
-          .err()
-          .print("The replay is incomplete. " + report.after().warnings().getFirst() + "\n");
-      return INCOMPLETE;
-    }
-    return 0;
+    PageChanges pages = PageChanges.of(report);
+    return status(!pages.lost().isEmpty(), !pages.delayed().isEmpty(), report.after().warnings());
   }
 
   private Change original(Change changed, Settings own) {
     Change read =
-        change(beforeRules.isEmpty() ? rules : beforeRules, beforeConfig.or(() -> config), own);
+        change(
+            beforeRules.isEmpty() ? rules : beforeRules,
+            beforeConfig.or(() -> config),
+            beforeTocsinConfig.isEmpty() ? own : ConfigFiles.settings(beforeTocsinConfig));
     return read.with(MovedGroups.aligned(read.groups(), changed.groups(), storages(own)));
   }
 
@@ -343,8 +435,10 @@ public final class Replay implements Callable<Integer> {
             storages(own).withDefaults(groups, settings),
             settings,
             routing.map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline()),
-            // Escalations are replayed only for the sake of schedules.
-            own.onCall().schedules().isEmpty() ? OnCallConfig.NONE : own.onCall(),
+            // Escalations are replayed for the sake of schedules, or to compare them.
+            own.onCall().schedules().isEmpty() && beforeTocsinConfig.isEmpty()
+                ? OnCallConfig.NONE
+                : own.onCall(),
             List.of())
         .withWarnings(problems)
         .withSources(own.perSource());
@@ -361,14 +455,11 @@ public final class Replay implements Callable<Integer> {
     }
   }
 
-  private void write(ReplayReport report) {
+  private void write(Supplier<JsonNode> json, Function<ReplayFormat, String> rendered) {
     String text =
-        switch (format) {
-          case "json" ->
-              ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)).toPrettyString() + "\n";
-          case "html" -> ReplayHtml.of(report);
-          default -> ReplayText.of(report);
-        };
+        format.equals("json")
+            ? json.get().toPrettyString() + "\n"
+            : rendered.apply(ReplayFormat.valueOf(format.toUpperCase(Locale.ROOT)));
     if (file.isPresent()) {
       CommandFiles.write(file.get(), text);
     } else {

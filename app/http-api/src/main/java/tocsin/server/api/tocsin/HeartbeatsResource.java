@@ -1,6 +1,4 @@
 package tocsin.server.api.tocsin;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 
 import com.google.common.collect.Lists;
 import jakarta.ws.rs.GET;
@@ -13,6 +11,8 @@ import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import tocsin.config.web.Role;
 import tocsin.labels.Quoting;
 import tocsin.loop.EventLoop;
@@ -92,9 +92,15 @@ public final class HeartbeatsResource {
     return report(name, heartbeats::ping);
   }
 
-  private Response report(String name, Function<Heartbeat, CompletionStage<Void>> write) throws InterruptedException {
-    Heartbeat heartbeat = heartbeats.get(name).filter(HeartbeatsResource::isVisible)
-        .orElseThrow(() -> JsonAnswer.refused(404, "the heartbeat " + Quoting.quote(name) + " does not exist"));
+  private Response report(String name, Function<Heartbeat, CompletionStage<Void>> write)
+      throws InterruptedException {
+    Heartbeat heartbeat =
+        heartbeats
+            .get(name)
+            .filter(HeartbeatsResource::isVisible)
+            .orElseThrow(() ->
+                JsonAnswer.refused(
+                    404, "the heartbeat " + Quoting.quote(name) + " does not exist"));
     LoopCalls.await(loop, () -> write.apply(heartbeat));
     return JsonAnswer.of(new NameResponse(name));
   }

@@ -45,7 +45,7 @@ public final class NoiseResource {
         report.warnings(),
         report.total().notifications(),
         report.total().atNight(),
- report.unacknowledged(),
+        report.unacknowledged(),
         report.timeToAcknowledge().map(NoiseResource::timing),
         report.timeToResolve().map(NoiseResource::timing),
         Lists.transform(report.rules(), NoiseResource::rule),

@@ -8,13 +8,13 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
-import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import tocsin.server.http.JsonAnswer;
@@ -23,7 +23,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.replay.Night;
-import tocsin.server.replay.ReplayHtml;
+import tocsin.server.replay.ReplayFormat;
 import tocsin.server.replay.ReplayReport;
 import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.Job;
@@ -55,7 +55,7 @@ public final class ReplayResource {
     /// @param rules empty for the loaded rules
     /// @param config the text of an alertmanager.yml; empty for the loaded one
     /// @throws IllegalArgumentException with every problem of an invalid text
-    Replays.ReplayRequest of(ReplayRange range, Optional<Rules> rules, Optional<String> config)
+    Replays.ReplayRequest of(ReplayRange range, List<Rules> rules, Optional<String> config)
         throws InterruptedException;
 
     /// The loaded rule files.
@@ -104,8 +104,11 @@ public final class ReplayResource {
           Night.parse(
               text(wanted, "night").orElse("22:00-06:00"), text(wanted, "timeZone").orElse("UTC"));
       boolean compares = wanted.path("compare").asBoolean(false);
-      Optional<Rules> rules =
-          text(wanted, "rules").map(text -> new Rules(text(wanted, "file"), text));
+      var rules = new ArrayList<Rules>();
+      text(wanted, "rules").ifPresent(text -> rules.add(new Rules(text(wanted, "file"), text)));
+      for (var file : wanted.path("ruleFiles").properties()) {
+        rules.add(new Rules(Optional.of(loadedFile(file.getKey())), file.getValue().asText()));
+      }
       var range = new ReplayRange(from, to, compares, night);
       asked = factory.of(range, rules, text(wanted, "config"));
     } catch (JsonProcessingException e) {
@@ -117,6 +120,22 @@ public final class ReplayResource {
         .begin(asked)
         .map(job -> JsonAnswer.of(202, status(job)))
         .orElseGet(() -> refused(429, "other replays are waiting; try later"));
+  }
+
+  /// The loaded file whose path ends most like a path in a repository, or that path for a new file.
+  private String loadedFile(String path) {
+    for (String end = "/" + path; ; end = end.substring(end.indexOf('/', 1))) {
+      String suffix = end;
+      List<String> found =
+          factory.files().stream().filter(file -> ("/" + file).endsWith(suffix)).toList();
+      if (found.size() > 1) {
+        throw new IllegalArgumentException(
+            "ruleFiles: %s could be any of %s".formatted(path, found));
+      }
+      if (!found.isEmpty() || end.indexOf('/', 1) < 0) {
+        return found.isEmpty() ? path : found.getFirst();
+      }
+    }
   }
 
   private static Optional<String> text(JsonNode wanted, String field) {
@@ -180,23 +199,36 @@ public final class ReplayResource {
         .orElseGet(() -> refused(404, "no replay " + id));
   }
 
-  /// The report of a replay as a page.
+  /// The report of a replay for people.
   @GET
   @Path("{id}/report.html")
   public Response page(@PathParam("id") String id) {
-    return replays
-        .find(id, RequestScope.current())
-        .map(job ->
-            job.state() instanceof State.Done(ReplayReport report)
-                ? html(report)
-                : JsonAnswer.of(409, status(job)))
-        .orElseGet(() -> refused(404, "no replay " + id));
+    return report(id, ReplayFormat.HTML);
   }
 
-  private static Response html(ReplayReport report) {
-    // The page is no larger than the report, and is copied twice.
+  @GET
+  @Path("{id}/report.md")
+  public Response comment(@PathParam("id") String id) {
+    return report(id, ReplayFormat.MARKDOWN);
+  }
+
+  @GET
+  @Path("{id}/report.txt")
+  public Response printed(@PathParam("id") String id) {
+    return report(id, ReplayFormat.TEXT);
+  }
+
+  private Response report(String id, ReplayFormat format) {
+    Job job = replays.find(id, RequestScope.current()).orElse(null);
+    if (job == null) {
+      return refused(404, "no replay " + id);
+    }
+    if (!(job.state() instanceof State.Done(ReplayReport report))) {
+      return JsonAnswer.of(409, status(job));
+    }
+    // The text is no larger than the report, and is copied twice.
     ListingMemory.reserve(2 * report.size());
-    return Response.ok(ReplayHtml.of(report), MediaType.TEXT_HTML_TYPE).build();
+    return Response.ok(format.render(report), format.mediaType()).build();
   }
 
   /// Cancels a replay.

@@ -101,7 +101,10 @@ class ResponseSchemasTest {
     return switch (route) {
       case "GET explain 200" -> List.of(ExplainResponse.class, ExplainResponse.OneAlert.class);
       case "GET explain 404" -> List.of(ExplainResponse.NotFound.class);
-      case "GET replay/{id}/report.html 409" -> List.of(ReplayResponse.class);
+      case "GET replay/{id}/report.html 409",
+          "GET replay/{id}/report.md 409",
+          "GET replay/{id}/report.txt 409" ->
+          List.of(ReplayResponse.class);
       default ->
           List.of(
               status.startsWith("2")
@@ -119,7 +122,8 @@ class ResponseSchemasTest {
           "GET heartbeats/{name}/ping",
           "POST heartbeats/{name}/ping",
           "PUT heartbeats/{name}/ping",
-          "PATCH heartbeats/{name}/ping", "POST heartbeats/{name}/fail",
+          "PATCH heartbeats/{name}/ping",
+          "POST heartbeats/{name}/fail",
           "POST events",
           "POST events/{fingerprint}/resolve" ->
           NameResponse.class;

@@ -45,7 +45,7 @@ public final class NoisePage {
       List<String> warnings,
       String toAcknowledge,
       String toResolve,
- int unacknowledged,
+      int unacknowledged,
       List<Chart> charts,
       List<RuleRow> rules,
       boolean moreRules,
@@ -93,7 +93,7 @@ public final class NoisePage {
         report.warnings(),
         timing(report.timeToAcknowledge()),
         timing(report.timeToResolve()),
- report.unacknowledged(),
+        report.unacknowledged(),
         List.of(
             chart("Notifications by day", report.days()),
             chart("Notifications by hour of the day", report.hours())),

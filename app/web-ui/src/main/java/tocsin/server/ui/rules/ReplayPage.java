@@ -108,6 +108,7 @@ public final class ReplayPage {
   /// @param again the link to the form with this replay's input
   record Replayed(
       String id,
+      String subject,
       String state,
       boolean runs,
       int percent,
@@ -183,7 +184,7 @@ public final class ReplayPage {
               ? Optional.empty()
               : Optional.of(new Rules(Optional.of(typed.file()), typed.rules()));
       Optional<String> config = Optional.of(typed.config()).filter(text -> !text.isEmpty());
-      Replays.ReplayRequest asked = replaying.factory().of(range, rules, config);
+      Replays.ReplayRequest asked = replaying.factory().of(range, rules.stream().toList(), config);
       Job job =
           replaying
               .replays()
@@ -211,20 +212,64 @@ public final class ReplayPage {
         new Page("replayed", "Replay", SECTION, 1, replayed(job.get())), uri, headers);
   }
 
+  /// What a reviewer needs to recognize the replay.
+  private static String subject(Replays.ReplayRequest asked) {
+    return "A change to %s, from %s to %s."
+        .formatted(
+            asked.changed().isEmpty() ? "nothing" : String.join(", ", asked.changed()),
+            Phrases.time(asked.input().from()),
+            Phrases.time(asked.input().to()));
+  }
+
   private static Replayed replayed(Job job) {
     int percent = (int) (100 * job.progress());
     String again = Link.to("rules/replay").with("of", job.id()).toString();
     return switch (job.state()) {
       case State.Waiting() ->
-          new Replayed(job.id(), "waiting", true, 0, "", Optional.empty(), again, "waiting");
+          new Replayed(
+              job.id(),
+              subject(job.asked()),
+              "waiting",
+              true,
+              0,
+              "",
+              Optional.empty(),
+              again,
+              "waiting");
       case State.Running() ->
-          new Replayed(job.id(), "running", true, percent, "", Optional.empty(), again, "running");
+          new Replayed(
+              job.id(),
+              subject(job.asked()),
+              "running",
+              true,
+              percent,
+              "",
+              Optional.empty(),
+              again,
+              "running");
       case State.Failed(String why) ->
-          new Replayed(job.id(), "failed", false, percent, why, Optional.empty(), again, why);
+          new Replayed(
+              job.id(),
+              subject(job.asked()),
+              "failed",
+              false,
+              percent,
+              why,
+              Optional.empty(),
+              again,
+              why);
       case State.Done(var report) -> {
         ReplaySummary verdict = ReplaySummary.of(report);
         yield new Replayed(
-            job.id(), "done", false, 100, "", Optional.of(verdict), again, verdict.sentence());
+            job.id(),
+            subject(job.asked()),
+            "done",
+            false,
+            100,
+            "",
+            Optional.of(verdict),
+            again,
+            verdict.sentence());
       }
     };
   }

@@ -80,9 +80,13 @@ class ReplayPageTest {
         BodyHandlers.ofString());
   }
 
+  private String id() {
+    return replays.all(Optional.empty()).getFirst().id();
+  }
+
   private void awaitResult() {
     eventually(() ->
-        assertThat(replays.find("r1", Optional.empty()).orElseThrow().state())
+        assertThat(replays.find(id(), Optional.empty()).orElseThrow().state())
             .isNotInstanceOfAny(State.Waiting.class, State.Running.class));
   }
 
@@ -104,14 +108,14 @@ class ReplayPageTest {
     HttpResponse<String> started =
         post(FakeMaking.RUNS.replace("1767600000", "1767700000"), "same-origin");
     assertThat(started.statusCode()).as(started.body()).isEqualTo(303);
-    assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/r1");
+    assertThat(started.headers().firstValue("Location")).hasValue("../rules/replay/" + id());
     awaitResult();
-    assertThat(get("/rules/replay/r1"))
+    assertThat(get("/rules/replay/" + id()))
         .contains("Different alerts, same total")
         .contains("22:00 to 06:00 Europe/Berlin)")
         .containsPattern("<b>Always</b></td><td[^>]*>1</td><td[^>]*>0</td><td[^>]*>1 fewer<")
-        .contains("../../api/tocsin/v1/replay/r1/report.html");
-    assertThat(get("/rules/replay?of=r1"))
+        .contains("../../api/tocsin/v1/replay/" + id() + "/report.html");
+    assertThat(get("/rules/replay?of=" + id()))
         .contains("vector(time()) &gt; 1767700000")
         .contains("route: {receiver: own}")
         .contains("value=\"Europe/Berlin\"")
@@ -125,7 +129,7 @@ class ReplayPageTest {
         "same-origin");
     awaitResult();
 
-    assertThat(get("/rules/replay/r1"))
+    assertThat(get("/rules/replay/" + id()))
         .containsOnlyOnce("Incomplete.")
         .containsPattern(
             "<details class=\"panel warning\"><summary><b>Incomplete.</b> \\d warnings")

@@ -1,0 +1,28 @@
+package tocsin.server.cli.rules;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import tocsin.server.cli.command.ConfigFiles;
+
+class SentRoutingTest {
+  @Test
+  void itHasNoSecretOrFileAndStillLoads() {
+    String text =
+        """
+        route: {receiver: a, routes: [{match: {log_file: x}, receiver: a}]}
+        receivers:
+          - name: a
+            slack_configs: [{api_url_file: /hidden/slack, channel: '#a'}]
+            pagerduty_configs: [{routing_key: hidden}]
+            webhook_configs:
+              - {url: 'http://127.0.0.1:1/hidden', http_config: {basic_auth: {username: hidden, password: hidden}}}
+        """;
+    Path file = Path.of("alertmanager.yml");
+    String sent = SentRouting.of(ConfigFiles.read(file, text).printed());
+    assertThat(sent).doesNotContain("hidden").contains("log_file");
+    assertThat(ConfigFiles.read(file, sent).pipeline().receivers().getFirst().integrations())
+        .hasSize(3);
+  }
+}

@@ -1,0 +1,45 @@
+package tocsin.server.replay;
+
+import static tocsin.text.MarkdownText.escape;
+
+import java.util.List;
+import tocsin.pipeline.DeliveryStatus;
+
+/// Renders a report as the comment of a pull request.
+public final class ReplayMarkdown {
+  /// A comment has at most 65,536 characters on GitHub.
+  private static final int MAX_ROWS = 30;
+
+  private ReplayMarkdown() {}
+
+  public static String of(ReplayReport report) {
+    ReplaySummary summary = ReplaySummary.of(report);
+    var out = new StringBuilder("**" + escape(summary.sentence()) + ".**\n");
+    list(summary.pages().lines(), out);
+    table("Receiver", summary.receivers(), out);
+    table("Person", summary.people(), out);
+    table("Alert", summary.alerts(), out);
+    list(summary.warnings().stream().limit(MAX_ROWS).map("Warning: "::concat).toList(), out);
+    return out.append(
+            "\n%s, from %s to %s.\n"
+                .formatted(
+                    escape(summary.scope()),
+                    DeliveryStatus.time(report.from()),
+                    DeliveryStatus.time(report.to())))
+        .toString();
+  }
+
+  private static void list(List<String> lines, StringBuilder out) {
+    out.append(lines.isEmpty() ? "" : "\n");
+    lines.forEach(line -> out.append("- ").append(escape(line)).append('\n'));
+  }
+
+  private static void table(String what, List<ReplaySummary.Line> lines, StringBuilder out) {
+    List<ReplaySummary.Line> changed =
+        lines.stream().filter(line -> line.before() != line.after()).limit(MAX_ROWS).toList();
+    out.append(changed.isEmpty() ? "" : "\n| " + what + " | Before | After |\n|---|--:|--:|\n");
+    changed.forEach(line ->
+        out.append(
+            "| %s | %d | %d |\n".formatted(escape(line.name()), line.before(), line.after())));
+  }
+}
