@@ -12,7 +12,7 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class CommandList {
   private static final List<Topic> TOPICS =
       List.of(
-          new Topic("Alerts", "ack", "alert", "explain", "history", "noise", "resolve"),
+          new Topic("Alerts", "ack", "alert", "explain", "history", "noise", "note", "page", "resolve"),
           new Topic("Silences", "recurring-silence", "silence", "silence-policy"),
           new Topic("Receivers and on-call", "on-call", "outbox", "receiver"),
           new Topic("Checking a change", "check", "check-config", "replay", "template", "test"),
