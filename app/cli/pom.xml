@@ -12,7 +12,6 @@
   <artifactId>cli</artifactId>
 
   <dependencies>
-    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>

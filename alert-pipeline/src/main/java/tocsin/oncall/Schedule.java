@@ -65,15 +65,12 @@ public record Schedule(
   }
 
   Schedule withEvents(List<CalendarEvent> events) {
+    return with(calendar.map(old -> new Calendar(old.feed(), old.refresh(), events)));
+  }
+
+  /// A copy with another calendar.
+  public Schedule with(Optional<Calendar> other) {
     return new Schedule(
-        name,
-        scope,
-        location,
-        fallback,
-        rotations,
-        people,
-        reporting,
-        calendar.map(old -> new Calendar(old.feed(), old.refresh(), events)),
-        exportToken);
+        name, scope, location, fallback, rotations, people, reporting, other, exportToken);
   }
 }

@@ -20,7 +20,7 @@ final class ProgramHelp {
 
       First steps:
         tocsin demo                             Try it with example alerts.
-        tocsin check-config alertmanager.yml    Check your configuration.
+        tocsin check alertmanager.yml           Check your configuration.
         tocsin --config.file=alertmanager.yml   Run the server.
         tocsin explain ALERT                    See why an alert was or was not notified.
         tocsin problems                         See what is wrong, and what to do about it.

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.function.Function;
 import tocsin.duration.DurationText;
 import tocsin.text.Spelling;
+import tocsin.yaml.Lookups.Shape;
 import tocsin.yaml.YamlNode.Mapping;
 import tocsin.yaml.YamlNode.Scalar;
 import tocsin.yaml.YamlNode.Sequence;
@@ -60,19 +61,24 @@ public final class Fields {
 
   /// Whether a key is present, even with a null value.
   public boolean has(String key) {
-    known.add(key);
+    var _ = node(key, Shape.PRESENT);
     return mapping.entries().containsKey(key);
   }
 
   /// The node of a key, if there is one that is not null.
   public Optional<YamlNode> node(String key) {
+    return node(key, Shape.ANY);
+  }
+
+  private Optional<YamlNode> node(String key, Shape shape) {
     known.add(key);
+    problems.lookups().read(mapping.path(), key, shape);
     return mapping.find(key).filter(node -> !(node instanceof Scalar scalar && scalar.isNull()));
   }
 
   /// A single value as written. `""` between quotes is present and empty.
   public Optional<String> text(String key) {
-    return node(key).flatMap(this::scalar).map(Scalar::text);
+    return node(key, Shape.TEXT).flatMap(this::scalar).map(Scalar::text);
   }
 
   /// A single value, or `otherwise`.
@@ -90,7 +96,11 @@ public final class Fields {
 
   /// Parses a scalar, and reports the parser's exception as a problem.
   public <T> Optional<T> parsed(String key, Function<String, T> parse) {
-    return node(key).flatMap(this::scalar).flatMap(scalar -> parsed(scalar, parse));
+    return parsed(key, parse, Shape.TEXT);
+  }
+
+  private <T> Optional<T> parsed(String key, Function<String, T> parse, Shape shape) {
+    return node(key, shape).flatMap(this::scalar).flatMap(scalar -> parsed(scalar, parse));
   }
 
   private <T> Optional<T> parsed(Scalar scalar, Function<String, T> parse) {
@@ -104,7 +114,7 @@ public final class Fields {
 
   /// A duration such as `1h30m`.
   public Optional<Duration> duration(String key) {
-    return parsed(key, Fields::parseDuration);
+    return parsed(key, Fields::parseDuration, Shape.DURATION);
   }
 
   private static Duration parseDuration(String text) {
@@ -118,7 +128,7 @@ public final class Fields {
 
   /// A boolean, in any spelling of YAML 1.1.
   public Optional<Boolean> bool(String key) {
-    return parsed(key, Fields::parseBool);
+    return parsed(key, Fields::parseBool, Shape.BOOLEAN);
   }
 
   private static boolean parseBool(String text) {
@@ -132,7 +142,7 @@ public final class Fields {
 
   /// A whole number, in any notation of YAML 1.1. Helm writes large ones with an exponent.
   public Optional<Long> integer(String key) {
-    return parsed(key, Fields::parseInteger);
+    return parsed(key, Fields::parseInteger, Shape.INTEGER);
   }
 
   private static long parseInteger(String text) {
@@ -152,7 +162,7 @@ public final class Fields {
 
   /// The items of a list; none when the key is absent.
   public List<YamlNode> items(String key) {
-    return node(key).map(this::items).orElse(List.of());
+    return node(key, Shape.LIST).map(this::items).orElse(List.of());
   }
 
   private List<YamlNode> items(YamlNode node) {
@@ -166,7 +176,7 @@ public final class Fields {
   /// A list of single values.
   public List<String> texts(String key) {
     var texts = new ArrayList<String>();
-    for (YamlNode item : items(key)) {
+    for (YamlNode item : node(key, Shape.TEXTS).map(this::items).orElse(List.of())) {
       scalar(item).map(Scalar::text).ifPresent(texts::add);
     }
     return List.copyOf(texts);
@@ -175,7 +185,7 @@ public final class Fields {
   /// A mapping of names to single values, in the order written.
   public SequencedMap<String, String> textMap(String key) {
     var map = new LinkedHashMap<String, String>();
-    node(key)
+    node(key, Shape.TEXT_MAP)
         .ifPresent(node -> {
           Fields fields = of(node, problems);
           fields.keys().forEach(name -> map.put(name, fields.text(name, "")));
@@ -185,11 +195,12 @@ public final class Fields {
 
   /// The fields of a nested mapping, if present.
   public Optional<Fields> fields(String key) {
-    return node(key).map(node -> of(node, problems));
+    return node(key, Shape.MAPPING).map(node -> of(node, problems));
   }
 
   /// All keys in the order written.
   public Set<String> keys() {
+    problems.lookups().listed(mapping.path());
     return mapping.entries().keySet();
   }
 
@@ -229,6 +240,7 @@ public final class Fields {
 
   /// Reports every key that was not read. `what` names the section, such as `route`.
   public void done(String what) {
+    problems.lookups().closed(mapping.path());
     mapping
         .entries()
         .forEach((key, entry) -> {

@@ -14,6 +14,21 @@ public final class Problems {
   private final List<Problem> recovered = new ArrayList<>();
   private final List<Problem> advisories = new ArrayList<>();
 
+  private final Lookups lookups;
+
+  public Problems() {
+    this(Lookups.IGNORED);
+  }
+
+  /// Problems of a file whose reading is observed.
+  public Problems(Lookups lookups) {
+    this.lookups = lookups;
+  }
+
+  Lookups lookups() {
+    return lookups;
+  }
+
   /// One problem.
   ///
   /// @param file the file as the user named it

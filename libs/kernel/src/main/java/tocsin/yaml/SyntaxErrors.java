@@ -1,5 +1,6 @@
 package tocsin.yaml;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.snakeyaml.engine.v2.exceptions.MarkedYamlEngineException;
@@ -13,6 +14,8 @@ final class SyntaxErrors {
 
   private static final Pattern UNDEFINED = Pattern.compile("found undefined (alias|tag handle)");
 
+  private static final Pattern KEY_AND_NO_BREAK_SPACE = Pattern.compile("[ -]*+[a-z_]++:\\u00a0");
+
   private SyntaxErrors() {}
 
   static Problems.Problem describe(
@@ -22,6 +25,14 @@ final class SyntaxErrors {
     if (error instanceof MarkedYamlEngineException marked) {
       line = marked.getProblemMark().map(mark -> mark.getLine() + 1).orElse(1);
       cause = cause(text.lines().skip(line - 1).findFirst().orElse(""), linesBefore, marked);
+      // Such a line reads as a text that goes on, so the parser fails on a later one.
+      List<String> before = text.lines().limit(line).toList();
+      for (int i = before.size() - 1; i >= 0; i--) {
+        if (KEY_AND_NO_BREAK_SPACE.matcher(before.get(i)).lookingAt()) {
+          line = i + 1;
+          cause = "a no-break space (U+00A0) follows the key; replace it with a space";
+        }
+      }
     } else if (error instanceof ReaderException unreadable) {
       int c = unreadable.getCodePoint();
       line = (int) text.substring(0, text.indexOf(c) + 1).lines().count();

@@ -30,6 +30,7 @@ import tocsin.server.cli.alert.PageCommand;
 import tocsin.server.cli.alert.ResolveCommand;
 import tocsin.server.cli.backup.BackupCommand;
 import tocsin.server.cli.backup.RestoreCommand;
+import tocsin.server.cli.check.CheckFiles;
 import tocsin.server.cli.cluster.ClusterMembers;
 import tocsin.server.cli.cluster.ClusterShow;
 import tocsin.server.cli.cluster.ProblemsCommand;
@@ -47,6 +48,7 @@ import tocsin.server.cli.config.CheckWebConfig;
 import tocsin.server.cli.config.ConfigShow;
 import tocsin.server.cli.config.RoutesShow;
 import tocsin.server.cli.config.RoutesTest;
+import tocsin.server.cli.config.SchemaCommand;
 import tocsin.server.cli.config.TemplateRenderCommand;
 import tocsin.server.cli.configs.RulesDiff;
 import tocsin.server.cli.configs.RulesSync;
@@ -91,6 +93,7 @@ public final class Cli {
               "check",
               g ->
                   group(
+                      new CheckFiles(g),
                       new CheckPrometheusConfig(g),
                       new CheckRules(g),
                       new CheckTeamRoutes(g),
@@ -115,6 +118,7 @@ public final class Cli {
           entry("note", NoteCommand::new),
           entry("page", PageCommand::new),
           entry("resolve", ResolveCommand::new),
+          entry("schema", SchemaCommand::new),
           entry("retire", RetireCommand::new),
           entry("rules", Cli::rules),
           entry("shadow", g -> group(new ShadowReportCommand(g), new ShadowRulesCommand(g))),
@@ -297,6 +301,10 @@ public final class Cli {
         .setUnmatchedOptionsArePositionalParams(false)
         .setUsageHelpWidth(100)
         .setDefaultValueProvider(defaults)
+        .setExecutionStrategy(parsed -> {
+          OutputFlag.check(parsed, globals);
+          return new CommandLine.RunLast().execute(parsed);
+        })
         .setOut(new PrintWriter(globals.streams().out(), true, StandardCharsets.UTF_8))
         .setErr(new PrintWriter(err, true, StandardCharsets.UTF_8))
         .setParameterExceptionHandler((e, _) -> fail(err, program, reason(e)))

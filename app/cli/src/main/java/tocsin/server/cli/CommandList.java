@@ -12,10 +12,12 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 public final class CommandList {
   private static final List<Topic> TOPICS =
       List.of(
-          new Topic("Alerts", "ack", "alert", "explain", "history", "noise", "note", "page", "resolve"),
+          new Topic(
+              "Alerts", "ack", "alert", "explain", "history", "noise", "note", "page", "resolve"),
           new Topic("Silences", "recurring-silence", "silence", "silence-policy"),
           new Topic("Receivers and on-call", "on-call", "outbox", "receiver"),
-          new Topic("Checking a change", "check", "check-config", "replay", "template", "test"),
+          new Topic(
+              "Checking a change", "check", "check-config", "replay", "schema", "template", "test"),
           new Topic(
               "Running a cluster", "backup", "cluster", "demo", "problems", "restore", "retire"),
           new Topic("Switching from Alertmanager, and back", "export", "shadow"),

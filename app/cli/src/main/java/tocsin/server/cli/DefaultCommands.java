@@ -1,10 +1,12 @@
 package tocsin.server.cli;
 
+import java.io.File;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine;
+import tocsin.text.Spelling;
 
 /// Inserts the default subcommand: `alert foo` means `alert query foo`. A new subcommand of such a
 /// group would change the meaning of existing command lines, so it goes to the top level instead.
@@ -59,7 +61,8 @@ final class DefaultCommands {
       }
       at = named;
       int below = bare(given, next + 1);
-      String implied = DEFAULTS.get(word);
+      String implied =
+          meansFiles(at, below < 0 ? "" : given.get(below)) ? "files" : DEFAULTS.get(word);
       boolean explicit = below >= 0 && at.getSubcommands().containsKey(given.get(below));
       if (implied != null && !explicit && !at.getSubcommands().isEmpty() && !asksHelp(given)) {
         given.add(next + 1, implied);
@@ -67,6 +70,13 @@ final class DefaultCommands {
       }
       from = next + 1;
     }
+  }
+
+  /// Neither promtool's further checks nor a misspelt subcommand are taken for a file.
+  private static boolean meansFiles(CommandLine command, String next) {
+    return command.getCommandSpec().qualifiedName().equals("tocsin check")
+        && (new File(next).exists()
+            || Spelling.nearest(next, command.getSubcommands().keySet()).isEmpty());
   }
 
   private static boolean asksHelp(List<String> given) {

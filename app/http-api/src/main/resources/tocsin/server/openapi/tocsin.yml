@@ -667,6 +667,7 @@ paths:
                 file: {type: string, description: The loaded file that rules replaces; defaults to all}
                 ruleFiles: {type: object, additionalProperties: {type: string}, description: "Texts by path. Each replaces the loaded file whose path ends most like it, or is added"}
                 config: {type: string, description: The text of an alertmanager.yml}
+                settings: {type: string, description: "The text of a tocsin.yml. Its people, rotations and outbox are used"}
                 compare: {type: boolean, description: Also replay the current configuration}
                 night: {type: string, description: "Defaults to 22:00-06:00"}
                 timeZone: {type: string, description: Defaults to UTC}

@@ -21,7 +21,7 @@ public final class ReplayMarkdown {
     table("Alert", summary.alerts(), out);
     list(summary.warnings().stream().limit(MAX_ROWS).map("Warning: "::concat).toList(), out);
     return out.append(
-            "\n%s, from %s to %s.\n"
+            "\n%s. The range is %s to %s.\n"
                 .formatted(
                     escape(summary.scope()),
                     DeliveryStatus.time(report.from()),

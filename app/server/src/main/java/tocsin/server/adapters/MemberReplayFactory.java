@@ -16,6 +16,7 @@ import tocsin.config.storages.StorageSyntax;
 import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.metering.RequestMemory;
+import tocsin.notify.Receiver;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.ShiftOverride;
@@ -28,6 +29,7 @@ import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.cli.rules.ReplayStorages;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.ScopedExplainSource;
+import tocsin.server.files.ReplayedSettings;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
@@ -60,7 +62,10 @@ public record MemberReplayFactory(
     implements ReplayResource.ReplayFactory {
   @Override
   public ReplayRequest of(
-      ReplayResource.ReplayRange range, List<Rules> rules, Optional<String> routing)
+      ReplayResource.ReplayRange range,
+      List<Rules> rules,
+      Optional<String> routing,
+      Optional<String> ownFile)
       throws InterruptedException {
     Configuration now = config.current();
     RuleSettings settings = RulesPart.settings(now.settings(), externalUrl);
@@ -72,7 +77,12 @@ public record MemberReplayFactory(
     List<ShiftOverride> overrides =
         rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
     var before =
-        new Change(running, settings, Optional.of(runs), now.onCall(), overrides)
+        new Change(
+                running,
+                settings,
+                Optional.of(runs),
+                rosters.withCalendars(now.onCall()),
+                overrides)
             .withSources(now.settings().perSource());
     var problems = new Problems();
     long chargedBefore = RequestMemory.charged();
@@ -82,10 +92,18 @@ public record MemberReplayFactory(
     }
     Optional<SubmittedRouting> submitted =
         routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
+    PipelineConfig tried = submitted.map(SubmittedRouting::pipeline).orElse(runs);
+    Optional<ReplayedSettings.Read> own = ownFile.map(text -> ownSettings(text, tried, scope));
     OnCallConfig onCall =
-        rosters.withCalendars(submitted.map(SubmittedRouting::onCall).orElse(now.onCall()));
-    DeliveryPolicies terms = onCall.addTeamPolicies(config.serverRouting().pipeline().outbox());
-    PipelineConfig routes = submitted.map(read -> read.pipeline().with(terms)).orElse(runs);
+        rosters.withCalendars(
+            own.map(read -> config.teams().inForce().addTo(read.onCall()))
+                .or(() -> submitted.map(SubmittedRouting::onCall))
+                .orElse(now.onCall()));
+    DeliveryPolicies terms =
+        onCall.addTeamPolicies(
+            own.map(ReplayedSettings.Read::terms)
+                .orElse(config.serverRouting().pipeline().outbox()));
+    PipelineConfig routes = submitted.isEmpty() && own.isEmpty() ? runs : tried.with(terms);
     var recording =
         new Recording(
             recorded.history(),
@@ -115,8 +133,22 @@ public record MemberReplayFactory(
         scope,
         Stream.concat(
                 rules.stream().map(each -> each.file().orElse("all rules")),
-                routing.map(_ -> "alertmanager.yml").stream())
+                Stream.concat(
+                    routing.map(_ -> "alertmanager.yml").stream(),
+                    ownFile.map(_ -> "the schedules and the outbox of tocsin.yml").stream()))
             .toList());
+  }
+
+  private ReplayedSettings.Read ownSettings(
+      String text, PipelineConfig routing, Optional<Scope> scope) {
+    if (scope.isPresent()) {
+      throw new IllegalArgumentException(
+          "settings: tocsin.yml concerns all teams, and your role has a scope");
+    }
+    return ReplayedSettings.read(
+        text,
+        routing.receivers().stream().map(Receiver::name).collect(Collectors.toSet()),
+        config.serverOnCall());
   }
 
   /// The loaded groups in the request's scope.

@@ -83,7 +83,7 @@ public record MemberTrials(
   @Override
   public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
       throws InterruptedException {
-    ReplayRequest running = replays.of(range, List.of(), Optional.empty());
+    ReplayRequest running = replays.of(range, List.of(), Optional.empty(), Optional.empty());
     Input all = running.input();
     List<RuleGroupSpec> edited = Stream.concat(stored.stream(), Stream.of(draft)).toList();
     List<RuleGroupSpec> affected = AffectedGroups.of(edited, running.after().groups());

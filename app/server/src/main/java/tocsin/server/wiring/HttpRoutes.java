@@ -127,6 +127,7 @@ import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.RunbooksMetric;
 import tocsin.server.openapi.OpenApiResource;
+import tocsin.server.openapi.SchemasResource;
 import tocsin.server.reload.ClusterFiles;
 import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.ShadowRulesPart;
@@ -246,6 +247,7 @@ record HttpRoutes(
                         .orElse(true)),
             cluster()));
     pages.add(new OpenApiResource(externalUrl));
+    pages.add(new SchemasResource());
     RunbooksMetric.register(registry, externalUrl);
     pages.add(new MetricsPage(registry));
     pages.add(control);

@@ -25,7 +25,10 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
 
   @Override
   public ReplayRequest of(
-      ReplayResource.ReplayRange range, List<Replays.Rules> files, Optional<String> config) {
+      ReplayResource.ReplayRange range,
+      List<Replays.Rules> files,
+      Optional<String> config,
+      Optional<String> settings) {
     Optional<Replays.Rules> rules = files.stream().findFirst();
     var input =
         new Input(

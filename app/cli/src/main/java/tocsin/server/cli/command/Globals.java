@@ -11,8 +11,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
+import picocli.CommandLine.Spec;
 import tocsin.duration.GoDuration;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
@@ -33,6 +35,7 @@ public final class Globals implements AutoCloseable {
 
   private final Map<String, ApiServer> servers = new HashMap<>();
   private final Set<String> features = new LinkedHashSet<>();
+  @Spec @Nullable CommandSpec spec;
   private final Streams streams;
   private final Optional<String> localUrl;
 
@@ -177,6 +180,21 @@ public final class Globals implements AutoCloseable {
   public TocsinApi own() {
 
     return new TocsinApi(server());
+  }
+
+  /// Whether this command line of `tocsin` sets `--output`. A default from a configuration file is
+  /// meant for the commands that have it, and the names `amtool` and `promtool` accept what those
+  /// programs do.
+  public boolean isGivenOutput() {
+    return spec != null
+        && spec.name().equals("tocsin")
+        && spec.commandLine().getParseResult().asCommandLineList().stream()
+            .anyMatch(each -> each.getParseResult().hasMatchedOption("--output"));
+  }
+
+  /// Whether that flag is given, and asks for JSON.
+  public boolean isGivenJson() {
+    return wantsJson() && isGivenOutput();
   }
 
   /// Whether JSON output was requested.

@@ -24,6 +24,8 @@ import tocsin.config.web.WebConfig;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
+import tocsin.server.cli.command.Finding;
+import tocsin.server.cli.command.FindingFormat;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
 import tocsin.server.files.FileWarnings;
@@ -98,6 +100,9 @@ public final class CheckConfig implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    if (globals.isGivenJson()) {
+      return printJson();
+    }
     int failures = 0;
     if (files.isEmpty() && tocsin.isPresent()) {
       failures += check(Path.of("alertmanager.yml")) ? 0 : 1;
@@ -117,6 +122,36 @@ public final class CheckConfig implements Callable<Integer> {
       throw new CommandException("failed to validate " + failures + " file(s)");
     }
     return 0;
+  }
+
+  private int printJson() {
+    var findings = new ArrayList<Finding>();
+    if (files.isEmpty() && tocsin.isEmpty()) {
+      var _ =
+          ServerFindings.read(
+              globals,
+              Path.of("/dev/stdin"),
+              CommandFiles.text(globals.streams().in()),
+              tocsin,
+              rules,
+              findings::add);
+    }
+    for (Path file :
+        files.isEmpty() && tocsin.isPresent() ? List.of(Path.of("alertmanager.yml")) : files) {
+      var _ =
+          ServerFindings.read(globals, file, ConfigFiles.text(file), tocsin, rules, findings::add);
+    }
+    web.map(ServerFindings::ofWeb).ifPresent(findings::addAll);
+    globals.streams().out().print(FindingFormat.JSON.render(findings));
+    return findings.stream()
+            .anyMatch(each ->
+                switch (each.level()) {
+                  case ERROR -> true;
+                  case WARNING -> strict;
+                  case ADVISORY -> failOnAdvisory;
+                })
+        ? 1
+        : 0;
   }
 
   private boolean check(Path file) {

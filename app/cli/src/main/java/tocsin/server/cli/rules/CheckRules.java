@@ -58,6 +58,10 @@ public final class CheckRules implements Callable<Integer> {
   public Integer call() {
     CommandFiles.requireFiles(files);
     boolean wantsFindings = live.isRequested();
+    if (globals.isGivenJson() && !wantsFindings) {
+      throw new CommandException(
+          "--output=json needs --strict or --url; or use tocsin check --format=json PATH");
+    }
     Streams own = globals.streams();
     // Only the findings may go to standard output as JSON.
     Streams streams =

@@ -22,6 +22,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Output;
@@ -88,6 +89,20 @@ final class LiveCheck {
       throw new CommandException("--config.file needs --url");
     }
     return url != null || storageUrl != null || strict;
+  }
+
+  /// The mistakes that show without a server.
+  List<Finding> findings(Globals globals, List<Source> sources) {
+    List<RuleSpec> rules = sources.stream().flatMap(source -> source.rules().stream()).toList();
+    return find(globals, sources, checker(globals, rules)).stream()
+        .map(each ->
+            Finding.of(
+                each.file(),
+                each.rule().line(),
+                each.finding().isError() ? Finding.Level.ERROR : Finding.Level.WARNING,
+                each.finding().code(),
+                each.rule().name() + ": " + each.finding().cause().text()))
+        .toList();
   }
 
   /// Prints the findings, and returns whether they fail the check.

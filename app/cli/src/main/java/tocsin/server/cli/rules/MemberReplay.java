@@ -13,6 +13,7 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
+import tocsin.server.files.ReplayedSettings;
 import tocsin.server.replay.Night;
 import tocsin.server.replay.ReplayFormat;
 import tocsin.yaml.Problems;
@@ -29,7 +30,8 @@ record MemberReplay(Globals globals, String id, JsonNode report) {
       Instant to,
       Night night,
       List<String> ruleGlobs,
-      Optional<Path> config)
+      Optional<Path> config,
+      Optional<Path> settings)
       throws InterruptedException {
     ObjectNode request = Json.MAPPER.createObjectNode().put("compare", true);
     request.put("from", from.toString()).put("to", to.toString());
@@ -37,6 +39,7 @@ record MemberReplay(Globals globals, String id, JsonNode report) {
     config.ifPresent(file ->
         request.put(
             "config", SentRouting.of(ConfigFiles.read(file, ConfigFiles.text(file)).printed())));
+    settings.ifPresent(file -> request.put("settings", sentSettings(file)));
     var problems = new Problems();
     Set<Path> files = RuleFiles.find(ruleGlobs, problems);
     if (!problems.isEmpty() || (files.isEmpty() && !ruleGlobs.isEmpty())) {
@@ -60,6 +63,14 @@ record MemberReplay(Globals globals, String id, JsonNode report) {
         return new MemberReplay(globals, id, job.path("report"));
       }
       Thread.sleep(POLL_INTERVAL);
+    }
+  }
+
+  private static String sentSettings(Path file) {
+    try {
+      return ReplayedSettings.of(ConfigFiles.text(file));
+    } catch (IllegalArgumentException e) {
+      throw new CommandException(String.valueOf(e.getMessage()));
     }
   }
 

@@ -167,7 +167,7 @@ public final class Replay implements Callable<Integer> {
     if (failOn.filter(kind -> !List.of("lost", "delayed").contains(kind)).isPresent()) {
       throw new CommandException("--fail-on: expected lost or delayed, got " + failOn.get());
     }
-    if (rules.isEmpty() && config.isEmpty()) {
+    if (rules.isEmpty() && config.isEmpty() && !(namesMember() && tocsinConfig.isPresent())) {
       throw new CommandException("expected --rules, --config.file or both");
     }
     Instant end = to.map(text -> time("--to", text, Instant.now())).orElseGet(Instant::now);
@@ -209,15 +209,11 @@ public final class Replay implements Callable<Integer> {
   }
 
   private int onMember(Instant start, Instant end) throws InterruptedException {
-    for (String flag : List.of("--tocsin.config", "--interval")) {
-      if (isGiven(flag)) {
-        throw new CommandException(
-            flag
-                + " cannot be used with --alertmanager.url, which compares --rules and"
-                + " --config.file with what the member runs");
-      }
+    if (isGiven("--interval")) {
+      throw new CommandException(
+          "--interval cannot be used with --alertmanager.url, because the member has its own");
     }
-    var replay = MemberReplay.run(globals, start, end, night(), rules, config);
+    var replay = MemberReplay.run(globals, start, end, night(), rules, config, tocsinConfig);
     write(replay::report, replay::render);
     return status(
         !replay.report().path("lost").isEmpty(),

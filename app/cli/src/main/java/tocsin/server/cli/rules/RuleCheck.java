@@ -77,8 +77,7 @@ public record RuleCheck(
 
   Verdict text(String name, String text, Consumer<LiveCheck.Source> valid) {
     var problems = new Problems();
-    var syntax = RuleSyntax.forAnyStorage(Features.parser(features), language);
-    List<RuleGroupSpec> groups = variables.readRules(name, text, syntax, unknown, problems);
+    List<RuleGroupSpec> groups = read(name, text, problems);
     problems.warnings().forEach(warning -> streams.err().print("  WARNING: " + warning + "\n"));
     if (!problems.isEmpty()) {
       failed(problems.all().stream().map(Problems.Problem::toString).toList());
@@ -87,19 +86,7 @@ public record RuleCheck(
     PrintStream out = streams.out();
     List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
     groups.forEach(this::warnIfUnparsed);
-    var unparsed = new LinkedHashMap<RuleGroupSpec, QueryLanguage>();
-    groups.forEach(group -> unparsed.put(group, languageOf(group)));
-    unparsed.values().removeIf(QueryLanguage.PROMQL::equals);
-    valid.accept(
-        new LiveCheck.Source(
-            name,
-            text,
-            groups.stream()
-                .filter(group -> languageOf(group) == QueryLanguage.PROMQL)
-                .flatMap(group -> group.rules().stream())
-                .toList(),
-            unparsed,
-            problems.recovered().size()));
+    valid.accept(source(name, text, groups, problems));
     List<RuleSpec> twice = duplicates ? twiceIn(rules) : List.of();
     if (!twice.isEmpty()) {
       failed(List.of(output(twice)));
@@ -108,6 +95,30 @@ public record RuleCheck(
     }
     out.print("  SUCCESS: " + rules.size() + " rules found\n\n");
     return Verdict.GOOD;
+  }
+
+  List<RuleGroupSpec> read(String name, String text, Problems problems) {
+    return variables.readRules(
+        name,
+        text,
+        RuleSyntax.forAnyStorage(Features.parser(features), language),
+        unknown,
+        problems);
+  }
+
+  LiveCheck.Source source(String name, String text, List<RuleGroupSpec> groups, Problems problems) {
+    var unparsed = new LinkedHashMap<RuleGroupSpec, QueryLanguage>();
+    groups.forEach(group -> unparsed.put(group, languageOf(group)));
+    unparsed.values().removeIf(QueryLanguage.PROMQL::equals);
+    return new LiveCheck.Source(
+        name,
+        text,
+        groups.stream()
+            .filter(group -> languageOf(group) == QueryLanguage.PROMQL)
+            .flatMap(group -> group.rules().stream())
+            .toList(),
+        unparsed,
+        problems.recovered().size());
   }
 
   private QueryLanguage languageOf(RuleGroupSpec group) {
@@ -146,7 +157,7 @@ public record RuleCheck(
     reasons.forEach(reason -> err.print(reason + "\n"));
   }
 
-  private static List<RuleSpec> twiceIn(List<RuleSpec> rules) {
+  static List<RuleSpec> twiceIn(List<RuleSpec> rules) {
     var seen = new TreeMap<String, RuleSpec>();
     var twice = new ArrayList<RuleSpec>();
     for (RuleSpec rule : rules) {

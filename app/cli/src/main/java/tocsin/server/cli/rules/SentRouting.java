@@ -1,12 +1,10 @@
 package tocsin.server.cli.rules;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.List;
 import java.util.Set;
-import org.snakeyaml.engine.v2.api.Load;
-import org.snakeyaml.engine.v2.api.LoadSettings;
-import tocsin.server.cli.output.Json;
+import tocsin.yaml.FlowYaml;
+import tocsin.yaml.Problems;
+import tocsin.yaml.YamlNode;
+import tocsin.yaml.YamlReader;
 
 /// What a member needs of an `alertmanager.yml` to replay it: no secret, and no name of a file. A
 /// replay sends nothing and renders no message, so it needs neither clients nor templates.
@@ -22,28 +20,43 @@ final class SentRouting {
 
   private SentRouting() {}
 
-  /// @param printed the configuration as Tocsin prints it, with its secrets hidden
+  /// Reduces a configuration as Tocsin prints it, with its secrets hidden.
   static String of(String printed) {
-    var settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).build();
-    return reduced(Json.MAPPER.valueToTree(new Load(settings).loadFromString(printed))).toString();
+    return FlowYaml.of(
+        reduced(YamlReader.read("alertmanager.yml", printed, new Problems()).orElseThrow()));
   }
 
-  private static JsonNode reduced(JsonNode node) {
-    if (node instanceof ObjectNode fields) {
-      fields.remove(UNUSED);
-      for (var field : List.copyOf(fields.properties())) {
-        String name = field.getKey();
-        if (name.endsWith(FILE)) {
-          if (!fields.remove(name).asText("").isEmpty()) {
-            fields.put(name.substring(0, name.length() - FILE.length()), "<secret>");
-          }
-        } else if (!VERBATIM.contains(name)) {
-          reduced(field.getValue());
+  private static YamlNode reduced(YamlNode node) {
+    return switch (node) {
+      case YamlNode.Scalar scalar -> scalar;
+      case YamlNode.Sequence list ->
+          new YamlNode.Sequence(
+              list.file(),
+              list.line(),
+              list.path(),
+              list.items().stream().map(SentRouting::reduced).toList());
+      case YamlNode.Mapping mapping -> reduced(mapping);
+    };
+  }
+
+  private static YamlNode reduced(YamlNode.Mapping fields) {
+    YamlNode.Mapping kept = fields;
+    for (var field : fields.entries().entrySet()) {
+      String name = field.getKey();
+      YamlNode value = field.getValue().value();
+      if (UNUSED.contains(name) || name.endsWith(FILE)) {
+        kept = kept.without(name);
+        if (value instanceof YamlNode.Scalar file
+            && name.endsWith(FILE)
+            && !file.text().isEmpty()) {
+          kept =
+              kept.with(
+                  name.substring(0, name.length() - FILE.length()), file.withText("<secret>"));
         }
+      } else if (!VERBATIM.contains(name) && !(value instanceof YamlNode.Scalar)) {
+        kept = kept.with(name, reduced(value));
       }
-    } else {
-      node.forEach(SentRouting::reduced);
     }
-    return node;
+    return kept;
   }
 }

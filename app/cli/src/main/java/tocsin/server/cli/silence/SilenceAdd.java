@@ -87,7 +87,15 @@ public final class SilenceAdd implements Callable<Integer> {
       silence.set("annotations", Arguments.annotations(annotations, globals));
     }
     try {
-      globals.streams().out().print(globals.api().postSilence(silence) + "\n");
+      String id = globals.api().postSilence(silence);
+      globals
+          .streams()
+          .out()
+          .print(
+              (globals.isGivenJson()
+                      ? Json.MAPPER.createObjectNode().put("silenceID", id).toString()
+                      : id)
+                  + "\n");
     } catch (AlertmanagerApi.ApiError e) {
       throw new CommandException(String.valueOf(e.getMessage()));
     }

@@ -54,8 +54,10 @@ public final class ReplayResource {
     ///
     /// @param rules empty for the loaded rules
     /// @param config the text of an alertmanager.yml; empty for the loaded one
+    /// @param settings the same for a tocsin.yml, of which the schedules and the outbox count
     /// @throws IllegalArgumentException with every problem of an invalid text
-    Replays.ReplayRequest of(ReplayRange range, List<Rules> rules, Optional<String> config)
+    Replays.ReplayRequest of(
+        ReplayRange range, List<Rules> rules, Optional<String> config, Optional<String> settings)
         throws InterruptedException;
 
     /// The loaded rule files.
@@ -110,7 +112,7 @@ public final class ReplayResource {
         rules.add(new Rules(Optional.of(loadedFile(file.getKey())), file.getValue().asText()));
       }
       var range = new ReplayRange(from, to, compares, night);
-      asked = factory.of(range, rules, text(wanted, "config"));
+      asked = factory.of(range, rules, text(wanted, "config"), text(wanted, "settings"));
     } catch (JsonProcessingException e) {
       return refused(400, "not JSON: " + e.getOriginalMessage());
     } catch (IllegalArgumentException e) {

@@ -184,7 +184,8 @@ public final class ReplayPage {
               ? Optional.empty()
               : Optional.of(new Rules(Optional.of(typed.file()), typed.rules()));
       Optional<String> config = Optional.of(typed.config()).filter(text -> !text.isEmpty());
-      Replays.ReplayRequest asked = replaying.factory().of(range, rules.stream().toList(), config);
+      Replays.ReplayRequest asked =
+          replaying.factory().of(range, rules.stream().toList(), config, Optional.empty());
       Job job =
           replaying
               .replays()

@@ -1,0 +1,80 @@
+package tocsin.server.cli.command;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import tocsin.yaml.Problems;
+
+/// One result of a check, whatever kind of file it is in.
+///
+/// @param line 0 if it concerns the whole file
+/// @param code stable, for scripts
+/// @param correction empty if none is known
+public record Finding(
+    String file, int line, Level level, String code, String message, String correction) {
+  private static final Pattern PLACE =
+      Pattern.compile("(.+?\\.(?:ya?ml|json|tmpl|rules))(?::(\\d+))?: (.*)", Pattern.DOTALL);
+
+  /// From the most to the least severe.
+  public enum Level {
+    /// The file does not load.
+    ERROR,
+    /// It loads, and a part of it has no effect or will fail.
+    WARNING,
+    /// It is probably not what its author meant.
+    ADVISORY;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+
+    /// The code of the findings that have none of their own.
+    String code() {
+      return switch (this) {
+        case ERROR -> "invalid";
+        case WARNING -> "ineffective";
+        case ADVISORY -> "likely-mistake";
+      };
+    }
+  }
+
+  /// Tocsin's messages give the correction after their last semicolon.
+  public static Finding of(String file, int line, Level level, String code, String text) {
+    int cut = text.lastIndexOf("; ");
+    return new Finding(
+        file,
+        line,
+        level,
+        code,
+        cut < 0 ? text : text.substring(0, cut),
+        cut < 0 ? "" : text.substring(cut + 2));
+  }
+
+  public static Finding of(Level level, Problems.Problem problem) {
+    String field = problem.field().isEmpty() ? "" : problem.field() + ": ";
+    return of(problem.file(), problem.line(), level, level.code(), field + problem.message());
+  }
+
+  /// A message as a member logs it, which begins with its place unless that is the main file.
+  public static Finding parse(Level level, String text, Path mainFile) {
+    var place = PLACE.matcher(text);
+    return place.matches() && Files.exists(Path.of(place.group(1)))
+        ? of(
+            place.group(1),
+            place.group(2) == null ? 0 : Integer.parseInt(place.group(2)),
+            level,
+            level.code(),
+            place.group(3))
+        : of(mainFile.toString(), 0, level, level.code(), text);
+  }
+
+  public Finding in(String otherFile) {
+    return new Finding(otherFile, line, level, code, message, correction);
+  }
+
+  /// The message with its correction.
+  public String text() {
+    return correction.isEmpty() ? message : message + "; " + correction;
+  }
+}

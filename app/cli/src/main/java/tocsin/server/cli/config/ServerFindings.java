@@ -1,0 +1,88 @@
+package tocsin.server.cli.config;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import tocsin.config.web.LoadedWebConfig;
+import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.ConfigFiles;
+import tocsin.server.cli.command.Finding;
+import tocsin.server.cli.command.Finding.Level;
+import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.rules.Features;
+import tocsin.server.files.JoinedFiles;
+import tocsin.yaml.Problems;
+
+/// The findings in a server's files.
+public final class ServerFindings {
+  private ServerFindings() {}
+
+  /// All that a reader has reported.
+  public static List<Finding> of(Problems problems) {
+    List<Problems.Problem> tolerated = problems.tolerated();
+    return Stream.of(
+            Stream.concat(problems.all().stream(), tolerated.stream())
+                .map(each -> Finding.of(Level.ERROR, each)),
+            problems.warnings().stream()
+                .filter(each -> !tolerated.contains(each))
+                .map(each -> Finding.of(Level.WARNING, each)),
+            problems.advisories().stream().map(each -> Finding.of(Level.ADVISORY, each)))
+        .flatMap(each -> each)
+        .toList();
+  }
+
+  /// Reads the files as a start would; empty if they do not load.
+  public static Optional<JoinedFiles> read(
+      Globals globals,
+      Path file,
+      String text,
+      Optional<Path> tocsin,
+      List<String> rules,
+      Consumer<Finding> findings) {
+    var problems = new Problems();
+    try {
+      JoinedFiles all =
+          ConfigFiles.readAll(
+              ConfigFiles.reader(globals.features()),
+              file,
+              text,
+              tocsin,
+              rules,
+              Features.parser(globals.features()),
+              problems);
+      List<String> tolerated = problems.tolerated().stream().map(String::valueOf).toList();
+      all.warnings()
+          .forEach(each ->
+              findings.accept(
+                  Finding.parse(
+                      tolerated.contains(each) ? Level.ERROR : Level.WARNING, each, file)));
+      all.advisories().forEach(each -> findings.accept(Finding.parse(Level.ADVISORY, each, file)));
+      return Optional.of(all);
+    } catch (CommandException e) {
+      (problems.isEmpty() ? errors(e, file) : of(problems)).forEach(findings);
+      return Optional.empty();
+    }
+  }
+
+  /// Those of a file for `--web.config.file`.
+  public static List<Finding> ofWeb(Path file) {
+    var findings = new ArrayList<Finding>();
+    try {
+      LoadedWebConfig.load(
+          file, warning -> findings.add(Finding.parse(Level.WARNING, warning, file)));
+    } catch (IllegalArgumentException e) {
+      findings.addAll(errors(e, file));
+    }
+    return findings;
+  }
+
+  private static List<Finding> errors(RuntimeException refusal, Path file) {
+    return String.valueOf(refusal.getMessage())
+        .lines()
+        .map(line -> Finding.parse(Level.ERROR, line, file))
+        .toList();
+  }
+}

@@ -1,0 +1,168 @@
+package tocsin.server.cli.check;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tocsin.server.cli.Cli;
+import tocsin.server.cli.command.Finding;
+import tocsin.server.cli.command.FindingFormat;
+import tocsin.server.cli.command.Streams;
+import tocsin.server.cli.output.Json;
+
+class CheckFilesTest {
+  private static final String ROUTES =
+      """
+      route:
+        receiver: chat
+        routes:
+          - {matchers: [severity=critical, team=db, namespace=shop], receiver: chat}
+      receivers: [{name: chat, webhook_configs: [{url: 'http://127.0.0.1:1/'}]}]
+      """;
+  private static final String RULES =
+      """
+      groups:
+        - name: g
+          rules:
+            - {alert: Down, expr: up == 0, labels: {severity: critical, team: db}}
+      """;
+
+  @TempDir Path folder;
+
+  private record Result(int status, String out, String err) {}
+
+  @BeforeEach
+  void writeSoundFiles() throws IOException {
+    write("alertmanager.yml", ROUTES);
+    write("tocsin.yml", "outbox: {receivers: {chat: {deadline: 1h}}}");
+    write("rules/db.yml", RULES);
+    write("compose.yml", "services: {}");
+    write("chart/deployment.yaml", "{{- if .Values.x }}\napiVersion: v1\n{{- end }}");
+  }
+
+  private void write(String name, String text) throws IOException {
+    Files.createDirectories(folder.resolve(name).getParent());
+    Files.writeString(folder.resolve(name), text);
+  }
+
+  private static Result run(String... arguments) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    int status =
+        Cli.runIsolated(
+            new Streams(
+                InputStream.nullInputStream(),
+                new PrintStream(out, true, UTF_8),
+                new PrintStream(err, true, UTF_8)),
+            arguments);
+    return new Result(status, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  @Test
+  void soundFilesHaveNoFindingAndOthersAreSkipped() {
+    assertThat(run("check", "--fail-on=advisory", folder.toString()))
+        .isEqualTo(
+            new Result(
+                0,
+                "",
+                "Files checked: 3, skipped: 2. Findings: error: 0, warning: 0, advisory: 0.\n"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          alertmanager.yml | =critical | =Critical  | 4 | advisory | value-never-set | write "critical"
+          alertmanager.yml | team=     | taem=      | 4 | advisory | label-never-set | did you mean team?
+          alertmanager.yml | team=     | squad=     | 4 | advisory | label-never-set | did you mean team?
+          alertmanager.yml | routes:   | routse:    | 3 | error    | invalid         | did you mean "routes"?
+          tocsin.yml       | chat      | chta       | 1 | error    | invalid         | ''
+          rules/db.yml     | up == 0   | up ==      | 4 | error    | invalid         | ''
+          rules/db.yml     | groups:   | gruops:    | 1 | error    | invalid         | did you mean "groups"?
+          """)
+  void aMistakeInAnyFileHasOneShape(
+      String file,
+      String right,
+      String wrong,
+      int line,
+      String level,
+      String code,
+      String correction)
+      throws IOException {
+    write(file, Files.readString(folder.resolve(file)).replace(right, wrong));
+    Result result = run("check", "--format=json", folder.toString());
+    assertThat(result.status()).isEqualTo(level.equals("error") ? 1 : 0);
+    assertThat(Json.MAPPER.readTree(result.out()))
+        .singleElement()
+        .satisfies(finding -> {
+          assertThat(finding.path("file").asText()).endsWith(file);
+          assertThat(finding.path("line").asInt()).isEqualTo(line);
+          assertThat(finding.path("level").asText()).isEqualTo(level);
+          assertThat(finding.path("code").asText()).isEqualTo(code);
+          assertThat(finding.path("correction").asText()).contains(correction);
+        });
+  }
+
+  @Test
+  void aNoBreakSpaceIsReportedOnItsOwnLine() throws IOException {
+    write("alertmanager.yml", ROUTES.replace("receiver: chat\n", "receiver:\u00a0chat\n"));
+    assertThat(run("check", folder.toString()).out())
+        .contains("alertmanager.yml:2: error:", "no-break space");
+  }
+
+  @Test
+  void anIncludedFileIsCheckedWithItsMainFile() throws IOException {
+    write("alertmanager.yml", ROUTES + "include: [teams/*.yml]\n");
+    write(
+        "teams/db.yml", "{routes: [{matchers: [job=db], receiver: db}], receivers: [{name: db}]}");
+    assertThat(run("check", folder.toString()).err()).contains("Files checked: 4", "error: 0");
+  }
+
+  @Test
+  void aFindingThatTheBaseHasOnAnotherLineIsLeftOut() throws IOException {
+    String wrong = ROUTES.replace("=critical", "=Critical");
+    Path here = Path.of("").toAbsolutePath();
+    Path changed = Files.createTempDirectory(Path.of("target"), "change");
+    Files.writeString(
+        changed.resolve("alertmanager.yml"), "# Moved down.\n" + wrong.replace("team=", "taem="));
+    Files.writeString(changed.resolve("db.yml"), RULES);
+    write("base/" + here.relativize(changed.toAbsolutePath()) + "/alertmanager.yml", wrong);
+    write("base/" + here.relativize(changed.toAbsolutePath()) + "/db.yml", RULES);
+
+    assertThat(run("check", changed.toString()).out()).hasLineCount(2);
+    assertThat(run("check", "--base=" + folder.resolve("base"), changed.toString()).out())
+        .hasLineCount(1)
+        .contains("taem");
+  }
+
+  @Test
+  void anAnnotationStaysOneCommand() {
+    var finding = Finding.of("a,b.yml", 3, Finding.Level.ADVISORY, "code", "100%\n::error::forged");
+    assertThat(FindingFormat.GITHUB.render(List.of(finding)))
+        .isEqualTo("::notice file=a%2Cb.yml,line=3,title=code::100%25%0A::error::forged\n");
+  }
+
+  @Test
+  void anOutputFlagIsUsedOrRefused() {
+    String file = folder.resolve("alertmanager.yml").toString();
+    assertThat(run("check-config", "-o", "json", file).out()).isEqualTo("[ ]\n");
+    assertThat(run("config", "routes", "show", "-o", "json", "--config.file=" + file).err())
+        .contains("has no output format json");
+    assertThat(
+            run("check", "rules", "-o", "json", folder.resolve("rules/db.yml").toString()).status())
+        .isOne();
+    assertThat(run("amtool", "check-config", "-o", "json", file).out()).contains("SUCCESS");
+  }
+}
