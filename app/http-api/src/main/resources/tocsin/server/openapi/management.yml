@@ -18,7 +18,6 @@ paths:
     get:
       summary: Get the JSON Schema of a configuration file
       description: The name is `alertmanager.json` or `tocsin.json`.
-      parameters: [{name: name, in: path, required: true, schema: {type: string}, example: tocsin.json}]
       responses: {"200": {description: OK, content: {application/json: {schema: {type: object}}}}, default: {$ref: "#/components/responses/TocsinError"}}
   /api/docs:
     get: {summary: Browse the OpenAPI description, responses: {"200": {$ref: "#/components/responses/Page"}}}

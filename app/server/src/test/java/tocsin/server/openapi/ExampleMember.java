@@ -155,6 +155,7 @@ final class ExampleMember implements AutoCloseable {
       case "label" -> "__name__";
       case "assets" -> "tocsin.css";
       case "manual" -> "search.html";
+      case "schemas" -> "tocsin.json";
       default ->
           throw new AssertionError(
               "Give `%s` of %s an example, or a case in ExampleMember.valueOf"
