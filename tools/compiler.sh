@@ -41,3 +41,14 @@ choose_compiler() {
   case ${used_mib:-} in '' | *[!0-9]*) ;; *) [ "$used_mib" -lt 192 ] || return 0 ;; esac
   if [ -n "$millicores" ] && [ "$millicores" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
 }
+
+# Sets $short and $options if the arguments are a subcommand that ends too soon for the optimizing compiler to pay.
+choose_command_options() {
+  short='' options=
+  case ${1:-} in promtool) shift ;; esac
+  case ${1:--} in
+  --version | -h | --help* | --completion-*) ;;
+  -* | server | alertmanager | demo | train | kubernetes | replay | test | tsdb | export | restore) return 0 ;;
+  esac
+  short=1 options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-AOTReplayTraining -Xmn32m'
+}

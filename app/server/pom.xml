@@ -46,18 +46,6 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration><forkCount>${server.forks}</forkCount></configuration>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>exec-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>revision</id>
-            <phase>process-classes</phase>
-            <goals><goal>exec</goal></goals>
-            <configuration><executable>${project.basedir}/../../tools/record-revision</executable></configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Every jar here is on the class path, so jars of an earlier build must go, with the AOT cache made from them. -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
@@ -91,6 +79,32 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
               <overWriteSnapshots>true</overWriteSnapshots>
               <silent>true</silent>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- After the plugin above, whose jars it changes. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>revision</id>
+            <phase>process-classes</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration><executable>${project.basedir}/../../tools/record-revision</executable></configuration>
+          </execution>
+          <execution>
+            <id>upgrade-classes</id>
+            <phase>package</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>${project.basedir}/../../tools/UpgradeClasses.java</argument>
+                <argument>${project.build.directory}/lib</argument>
+              </arguments>
             </configuration>
           </execution>
         </executions>

@@ -5,8 +5,12 @@ import jakarta.mail.Session;
 import jakarta.mail.internet.MimeBodyPart;
 import jakarta.mail.internet.MimeMessage;
 import jakarta.mail.internet.MimeMultipart;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.util.Base64;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
@@ -62,6 +66,16 @@ record MailBody(String text, String html, Map<String, byte[]> pictures) {
           @Override
           protected void updateMessageID() {
             // The ID is among the headers. Generating one would look up the host name.
+          }
+
+          // The encoders write single bytes, and on a virtual thread the connection's buffer would
+          // grow by one byte for each.
+          @Override
+          public void writeTo(OutputStream out, String @Nullable [] ignored)
+              throws IOException, MessagingException {
+            var whole = new ByteArrayOutputStream();
+            super.writeTo(whole, ignored);
+            whole.writeTo(out);
           }
         };
     var parts = new MimeMultipart("alternative");

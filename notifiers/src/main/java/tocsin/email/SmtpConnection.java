@@ -1,7 +1,6 @@
 package tocsin.email;
 
 import jakarta.mail.MessagingException;
-import jakarta.mail.Session;
 import jakarta.mail.URLName;
 import jakarta.mail.internet.InternetAddress;
 import jakarta.mail.internet.MimeMessage;
@@ -62,7 +61,7 @@ final class SmtpConnection extends SMTPTransport {
   SmtpConnection(Server server, Mailbox from, List<Mailbox> recipients, PlainSockets sockets)
       throws IOException, GeneralSecurityException {
     super(
-        Session.getInstance(properties(server, from, needsUtf8(from, recipients), sockets)),
+        MailSessions.borrow(properties(server, from, needsUtf8(from, recipients), sockets)),
         new URLName("smtp", server.host(), server.port(), null, null, null));
     this.server = server;
     this.sockets = sockets;
@@ -196,7 +195,8 @@ final class SmtpConnection extends SMTPTransport {
     super.finishData();
   }
 
-  /// Closes the connection. An error here does not affect a mail that the server has accepted.
+  /// Closes the connection, once. An error here does not affect a mail that the server has
+  /// accepted.
   void disconnect() {
     try {
       close();
@@ -204,6 +204,7 @@ final class SmtpConnection extends SMTPTransport {
       LOG.atDebug().addKeyValue("err", e).log("SMTP connection did not close cleanly");
     } finally {
       closed.complete(null);
+      MailSessions.giveBack(session);
     }
   }
 

@@ -19,7 +19,7 @@ final class TlsSockets extends SSLSocketFactory {
 
   TlsSockets(Tls tls, String host, PlainSockets sockets)
       throws IOException, GeneralSecurityException {
-    this.factory = TlsContexts.of(tls).getSocketFactory();
+    this.factory = TlsContexts.shared(tls).getSocketFactory();
     this.tls = tls;
     this.sockets = sockets;
     this.host = tls.serverName().orElse(host);

@@ -29,9 +29,12 @@ import tocsin.version.Version;
 
 /// The entry point.
 public final class Main {
-  private static final Logger LOG = LoggerFactory.getLogger(Main.class);
-
   private Main() {}
+
+  /// Not a field: finding the logger searches every jar, which help and completion do not need.
+  private static Logger log() {
+    return LoggerFactory.getLogger(Main.class);
+  }
 
   /// Runs the command that the arguments name; without one, the server.
   public static void main(String[] arguments) {
@@ -51,7 +54,7 @@ public final class Main {
     String[] rest =
         arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
     return switch (command) {
-      case "train" -> Training.run(List.of(rest).contains("check"));
+      case "train" -> Training.run(List.of(rest).contains("commands"));
       case "demo" -> Demo.run(out, rest);
       case "server", "alertmanager" -> serve(out, rest);
       // A member should not pay for loading the subcommands.
@@ -91,7 +94,8 @@ public final class Main {
 
   private static int serve(Options options) {
     Logging.configure(options.log().level(), options.log().format());
-    LOG.atInfo()
+    log()
+        .atInfo()
         .addKeyValue("version", Version.TOCSIN)
         .addKeyValue("revision", Version.revision())
         .log("Starting Tocsin");
@@ -102,12 +106,12 @@ public final class Main {
         began = Instant.now();
       }
     } catch (StartException e) {
-      LOG.atError().addKeyValue("err", e.getMessage()).log("tocsin exited with error");
+      log().atError().addKeyValue("err", e.getMessage()).log("tocsin exited with error");
       return 1;
     } catch (InterruptedException e) {
       return 1;
     } catch (Exception e) {
-      LOG.error("tocsin exited with error", e);
+      log().error("tocsin exited with error", e);
       return 1;
     }
     return 0;
@@ -120,7 +124,7 @@ public final class Main {
       assembly.whenRenamed(() -> signals.put(Signals.Request.RESTART));
       Signals.Request end = untilStopped(signals, assembly, options.reloadInterval());
       if (end == Signals.Request.STOP) {
-        LOG.info("Received shutdown signal, exiting gracefully...");
+        log().info("Received shutdown signal, exiting gracefully...");
       }
       return end;
     }

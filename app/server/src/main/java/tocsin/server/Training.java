@@ -29,7 +29,7 @@ import tocsin.server.wiring.Assembly;
 
 /// Training runs for the AOT caches. One starts a temporary member and exercises it, which halves
 /// the time of later starts and of their first queries, and lowers the cost of a first storm. The
-/// other runs the `check` subcommands.
+/// other is [CommandTraining].
 final class Training {
   private static final List<String> PAGES =
       List.of(
@@ -70,13 +70,13 @@ final class Training {
 
   private Training() {}
 
-  static int run(boolean checksOnly) {
+  static int run(boolean commandsOnly) {
     Logging.configure(LogLevel.ERROR, LogFormat.LOGFMT);
     try {
       Path folder = Files.createTempDirectory("tocsin-training");
       try {
-        if (checksOnly) {
-          check(folder);
+        if (commandsOnly) {
+          CommandTraining.run(folder);
         } else {
           serve(folder);
         }
@@ -89,29 +89,6 @@ final class Training {
       return 1;
     } catch (InterruptedException e) {
       return 1;
-    }
-  }
-
-  private static void check(Path folder) throws IOException {
-    var rules = new StringBuilder("groups:\n- name: training\n  interval: 1m\n  rules:\n");
-    for (int i = 0; i < TrainingQueries.ALL.size(); i++) {
-      rules.append(
-"""
-  - {record: 'job:r%1$d', expr: '%2$s'}
-  - alert: A%1$d
-    expr: |
-      %2$s
-    for: 5m
-    labels: {severity: page}
-    annotations: {summary: "{{ if $labels.job }}{{ $labels.job }}{{ end }} is at {{ $value | humanize }}"}
-"""
-              .formatted(i, TrainingQueries.ALL.get(i)));
-    }
-    Path ruleFile = Files.writeString(folder.resolve("rules.yml"), rules);
-    Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
-    if (Cli.runSilently("check", "rules", ruleFile.toString()) != 0
-        || Cli.runSilently("check-config", config.toString()) != 0) {
-      throw new IOException("a `check` subcommand failed");
     }
   }
 

@@ -1,6 +1,7 @@
 package tocsin.config.lint;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,7 @@ import tocsin.labels.Matcher;
 /// Finds the selections that together take every alert of another. An answer is certain. The work
 /// for one file is limited, and nothing is found beyond that limit.
 final class Coverage {
-  /// Enough to compare each of 3,000 sibling routes with all earlier ones.
+  /// Enough to compare each of 3,000 overlapping sibling routes with all earlier ones.
   private static final int MAX_STEPS = 10_000_000;
 
   /// What a search for a contradiction costs, besides the size of its matchers.
@@ -22,9 +23,13 @@ final class Coverage {
   private long steps;
 
   /// The positions of the takers that leave none of the alerts; empty if some alert may be left.
-  List<Integer> find(Selection alerts, List<Selection> takers) {
+  List<Integer> find(Selection alerts, Takers indexed) {
+    List<Selection> takers = indexed.all();
+    BitSet candidates = indexed.candidates(alerts);
     var overlapping = new ArrayList<Integer>();
-    for (int i = 0; i < takers.size() && spend(Math.max(1, takers.get(i).values().size())); i++) {
+    for (int i = candidates.nextSetBit(0);
+        i >= 0 && spend(Math.max(1, takers.get(i).values().size()));
+        i = candidates.nextSetBit(i + 1)) {
       switch (compareValues(alerts, takers.get(i))) {
         case DISJOINT -> {}
         case PARTLY -> overlapping.add(i);

@@ -41,9 +41,9 @@ public final class RouteLint {
 
   /// @param alerts those that match the route and all its parents
   private void checkReachable(WrittenRoute route, Selection alerts) {
-    var all = new ArrayList<Selection>();
+    var all = new Takers();
     var stopping = new ArrayList<WrittenRoute>();
-    var stoppingSelections = new ArrayList<Selection>();
+    var stoppingSelections = new Takers();
     for (WrittenRoute child : route.children()) {
       Selection own = Selection.of(child.spec().matchers());
       Selection ofChild = alerts.and(own);
@@ -151,7 +151,7 @@ public final class RouteLint {
         .orElse("this route has no effect");
   }
 
-  private void checkIntervals(WrittenRoute route, Selection alerts, List<Selection> children) {
+  private void checkIntervals(WrittenRoute route, Selection alerts, Takers children) {
     if (!hasIntervals(route)) {
       return;
     }

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.net.ssl.SNIServerName;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
@@ -130,12 +130,11 @@ final class HttpClients {
     return transport;
   }
 
-  private SslContextFactory.Client tls() throws IOException, GeneralSecurityException {
+  private SslContextFactory.Client tls() throws Exception {
     Tls tls = settings.tls();
-    var factory = new NamedTls(tls.serverName());
+    var factory = new NamedTls(tls, network.rules().environment());
     factory.setSNIProvider(
         (engine, _) -> serverNames(Objects.requireNonNullElse(engine.getPeerHost(), ""), tls));
-    factory.setSslContext(TlsContexts.of(tls, network.rules().environment()));
     // Jetty would also exclude the CBC suites, which Java and Go offer last.
     factory.setExcludeCipherSuites();
     if (tls.insecureSkipVerify()) {
@@ -144,6 +143,10 @@ final class HttpClients {
     if (!tls.versions().isEmpty()) {
       factory.setExcludeProtocols();
       factory.setIncludeProtocols(tls.versions().toArray(String[]::new));
+    }
+    if (!tls.equals(Tls.DEFAULT)) {
+      // A mistake in tls_config shows at once.
+      factory.loadOnce();
     }
     return factory;
   }
@@ -158,12 +161,33 @@ final class HttpClients {
     return List.of(new SNIServerName(StandardConstants.SNI_HOST_NAME, name) {});
   }
 
-  /// Verifies `server_name`, if set, instead of the URL's host.
+  /// Verifies `server_name`, if set, instead of the URL's host. It reads the system's CAs at the
+  /// first handshake, which a client of `http://` never makes.
   private static final class NamedTls extends SslContextFactory.Client {
-    private final Optional<String> name;
+    private final Tls tls;
+    private final Map<String, String> environment;
+    private final ReentrantLock loading = new ReentrantLock();
+    private boolean loaded;
 
-    private NamedTls(Optional<String> name) {
-      this.name = name;
+    private NamedTls(Tls tls, Map<String, String> environment) {
+      this.tls = tls;
+      this.environment = environment;
+    }
+
+    @Override
+    protected void doStart() {}
+
+    void loadOnce() throws Exception {
+      loading.lock();
+      try {
+        if (!loaded) {
+          setSslContext(TlsContexts.of(tls, environment));
+          super.doStart();
+          loaded = true;
+        }
+      } finally {
+        loading.unlock();
+      }
     }
 
     /// Verification is off only with `insecure_skip_verify`. Jetty's warning about it would appear
@@ -177,7 +201,12 @@ final class HttpClients {
 
     @Override
     public SSLEngine newSSLEngine(String host, int port) {
-      return super.newSSLEngine(name.orElse(host), port);
+      try {
+        loadOnce();
+      } catch (Exception e) {
+        throw new IllegalStateException("cannot set up TLS: " + e.getMessage(), e);
+      }
+      return super.newSSLEngine(tls.serverName().orElse(host), port);
     }
   }
 

@@ -1,5 +1,7 @@
 package tocsin.http;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.IDN;
@@ -11,6 +13,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +35,25 @@ public final class TlsContexts {
   private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
   private static final String END = "-----END CERTIFICATE-----";
 
+  private record Version(Tls tls, TlsFiles files) {}
+
+  /// The expiry bounds the use of an outdated trust store, and of a session without a new look at
+  /// the server's certificate.
+  private static final Cache<Version, SSLContext> RECENT =
+      CacheBuilder.newBuilder().expireAfterWrite(Duration.ofMinutes(1)).build();
+
   private TlsContexts() {}
+
+  /// Like [#of(Tls)], for short connections, which share a context until one of its files changes.
+  public static SSLContext shared(Tls tls) throws IOException, GeneralSecurityException {
+    var version = new Version(tls, TlsFiles.of(tls));
+    SSLContext context = RECENT.getIfPresent(version);
+    if (context == null) {
+      context = of(tls);
+      RECENT.put(version, context);
+    }
+    return context;
+  }
 
   /// A context with the configured client certificate, and the configured or the system's CAs.
   public static SSLContext of(Tls tls) throws IOException, GeneralSecurityException {

@@ -19,6 +19,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.promql.source.ArrivalListener;
 import tocsin.promql.source.CancellationCheck;
+import tocsin.promql.source.LabelCounter;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
@@ -418,14 +419,19 @@ public final class Head {
     return new HeadSelector(index, matchers);
   }
 
-  /// The names of all labels, sorted.
+  /// The names of all labels.
   public Set<String> labelNames() {
     return index.names();
   }
 
-  /// The values of a label, sorted.
+  /// The values of a label.
   public Set<String> labelValues(String name) {
     return index.values(name);
+  }
+
+  /// Counts the matching series by each of their labels, and returns their number.
+  public int seriesCount(List<Matcher> matchers, LabelCounter counter) {
+    return index.count(ValueTest.of(matchers), counter);
   }
 
   /// A weakly consistent list of all series.

@@ -18,6 +18,7 @@ public final class HeadSelector {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final LabelIndex index;
+  private final List<Matcher> matchers;
   private final List<ValueTest> tests;
   private @Nullable List<MemSeries> current;
   private int seen;
@@ -25,6 +26,7 @@ public final class HeadSelector {
 
   HeadSelector(LabelIndex index, List<Matcher> matchers) {
     this.index = index;
+    this.matchers = List.copyOf(matchers);
     this.tests = matchers.stream().map(ValueTest::new).toList();
   }
 
@@ -34,14 +36,27 @@ public final class HeadSelector {
     try {
       List<MemSeries> before = current;
       List<MemSeries> now =
-          before == null
-              ? searched(List.of(), cancellationCheck)
-              : refreshed(before, cancellationCheck);
+          before == null ? first(cancellationCheck) : refreshed(before, cancellationCheck);
       current = now;
       return now;
     } finally {
       lock.unlock();
     }
+  }
+
+  private List<MemSeries> first(CancellationCheck cancellationCheck) {
+    LabelIndex.Found recent = index.recent(matchers);
+    List<MemSeries> series;
+    if (recent == null) {
+      series = searched(List.of(), cancellationCheck);
+    } else {
+      cancellationCheck.spend(recent.series().size());
+      seen = recent.next();
+      drops = recent.drops();
+      series = refreshed(recent.series(), cancellationCheck);
+    }
+    index.remember(matchers, new LabelIndex.Found(series, seen, drops));
+    return series;
   }
 
   private List<MemSeries> searched(List<MemSeries> before, CancellationCheck cancellationCheck) {

@@ -1,24 +1,28 @@
 package tocsin.storage.head;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.IntIterator;
 import org.roaringbitmap.RoaringBitmap;
 import tocsin.labels.Labels;
+import tocsin.labels.Matcher;
 import tocsin.memory.Footprint;
 import tocsin.metering.CpuShares;
 import tocsin.promql.source.CancellationCheck;
+import tocsin.promql.source.LabelCounter;
 import tocsin.storage.match.Search;
 import tocsin.storage.match.SearchableIndex;
 import tocsin.storage.match.ValueTest;
@@ -34,6 +38,21 @@ final class LabelIndex {
 
   /// The cost of comparing two label sets, in samples read.
   private static final long COMPARISON = 10;
+
+  /// A smaller selection is sorted in no time.
+  private static final int WORTH_REMEMBERING = 500;
+
+  /// 4 MB of references.
+  private static final int REMEMBERED_SERIES = 1_000_000;
+
+  /// Dashboards repeat their selectors, and sorting is most of the cost of a search.
+  private final Cache<List<Matcher>, Found> recent =
+      CacheBuilder.newBuilder()
+          .concurrencyLevel(1)
+          .maximumWeight(REMEMBERED_SERIES)
+          .weigher((List<Matcher> _, Found found) ->
+              Math.max(found.series().size(), REMEMBERED_SERIES / 64))
+          .build();
 
   private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
   private final Map<String, LabelValues> names = new HashMap<>();
@@ -186,6 +205,26 @@ final class LabelIndex {
     return candidates.found();
   }
 
+  /// An earlier selection, which may lack the newest series.
+  @Nullable Found recent(List<Matcher> matchers) {
+    return recent.getIfPresent(matchers);
+  }
+
+  void remember(List<Matcher> matchers, Found found) {
+    if (found.series().size() < WORTH_REMEMBERING) {
+      return;
+    }
+    lock.readLock().lock();
+    try {
+      // It must not keep dropped series in memory.
+      if (found.drops() == drops) {
+        recent.put(matchers, found);
+      }
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   private record Candidates(Found found, boolean sorted) {}
 
   private Candidates search(
@@ -322,6 +361,7 @@ final class LabelIndex {
     lock.writeLock().lock();
     try {
       drops++;
+      recent.invalidateAll();
       all.andNot(ids);
       for (Iterator<LabelValues> each = names.values().iterator(); each.hasNext(); ) {
         LabelValues of = each.next();
@@ -345,9 +385,7 @@ final class LabelIndex {
   Set<String> names() {
     lock.readLock().lock();
     try {
-      var sorted = new TreeSet<String>(Labels.BYTE_ORDER);
-      sorted.addAll(names.keySet());
-      return sorted;
+      return new HashSet<>(names.keySet());
     } finally {
       lock.readLock().unlock();
     }
@@ -357,12 +395,8 @@ final class LabelIndex {
   Set<String> values(String name) {
     lock.readLock().lock();
     try {
-      var sorted = new TreeSet<String>(Labels.BYTE_ORDER);
       LabelValues of = names.get(name);
-      if (of != null) {
-        sorted.addAll(of.values.keySet());
-      }
-      return sorted;
+      return of == null ? Set.of() : new HashSet<>(of.values.keySet());
     } finally {
       lock.readLock().unlock();
     }
@@ -373,6 +407,25 @@ final class LabelIndex {
     lock.readLock().lock();
     try {
       return Search.matching(new Searchable(), tests, CancellationCheck.ENDLESS).getCardinality();
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
+  /// Counts the series that pass all tests by each of their labels, and returns their number.
+  int count(List<ValueTest> tests, LabelCounter counter) {
+    lock.readLock().lock();
+    try {
+      RoaringBitmap ids = Search.matching(new Searchable(), tests, CancellationCheck.ENDLESS);
+      for (LabelValues of : names.values()) {
+        for (Postings postings : of.values.values()) {
+          int series = tests.isEmpty() ? postings.size() : postings.sizeAmong(ids);
+          if (series > 0) {
+            counter.count(of.name, postings.value, series);
+          }
+        }
+      }
+      return ids.getCardinality();
     } finally {
       lock.readLock().unlock();
     }

@@ -59,6 +59,12 @@ final class Postings {
     return many != null ? many.getCardinality() : size;
   }
 
+  int sizeAmong(RoaringBitmap ids) {
+    return many != null
+        ? RoaringBitmap.andCardinality(many, ids)
+        : (int) Arrays.stream(few, 0, size).filter(ids::contains).count();
+  }
+
   void addTo(RoaringBitmap all) {
     if (many != null) {
       all.or(many);

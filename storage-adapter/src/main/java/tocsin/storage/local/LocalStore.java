@@ -23,6 +23,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.memory.MemoryBudget;
 import tocsin.promql.source.ArrivalListener;
+import tocsin.promql.source.LabelCounter;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.quota.Quotas;
@@ -191,6 +192,11 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
   /// The number of series in the head that match.
   public int headSeries(List<Matcher> matchers) {
     return head.seriesCount(matchers);
+  }
+
+  /// The same, which also counts them by each of their labels.
+  public int headSeries(List<Matcher> matchers, LabelCounter counter) {
+    return head.seriesCount(matchers, counter);
   }
 
   @Override

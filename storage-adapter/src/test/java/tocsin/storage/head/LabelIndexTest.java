@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
@@ -91,6 +94,55 @@ class LabelIndexTest {
       live.sort(Comparator.comparing(MemSeries::labels));
 
       assertThat(selector.series(CancellationCheck.ENDLESS)).isEqualTo(live);
+    }
+  }
+
+  @Test
+  void aRepeatedSelectorIsNotSortedAgainAndSeesEveryChange() {
+    var random = new SplittableRandom(8);
+    var index = new LabelIndex();
+    var matchers = List.of(Matcher.equal("__name__", "a"));
+    var live = new ArrayList<>(add(index, "a", 2_000, random));
+    List<MemSeries> first = new HeadSelector(index, matchers).series(CancellationCheck.ENDLESS);
+    var work = new LongAdder();
+    assertThat(new HeadSelector(index, matchers).series(work::add)).isEqualTo(first);
+    assertThat(work.sum()).isLessThan(2L * first.size());
+
+    for (int round = 0; round < 30; round++) {
+      live.addAll(add(index, "a", List.of(0, 3, 1_100).get(random.nextInt(3)), random));
+      if (random.nextInt(3) == 0) {
+        var dropped = Set.copyOf(live.stream().filter(_ -> random.nextInt(4) == 0).toList());
+        index.drop(dropped);
+        live.removeAll(dropped);
+      }
+      live.sort(Comparator.comparing(MemSeries::labels));
+      assertThat(new HeadSelector(index, matchers).series(CancellationCheck.ENDLESS))
+          .isEqualTo(live);
+    }
+  }
+
+  @Test
+  void countsByLabelMatchALinearScan() {
+    var random = new SplittableRandom(9);
+    var index = new LabelIndex();
+    var all = IntStream.range(0, 400).mapToObj(i -> labels(random, i)).distinct().toList();
+    all.forEach(labels -> index.add(labels, labels.hashCode(), _ -> {}));
+    for (int round = 0; round < 100; round++) {
+      List<Matcher> matchers = round == 0 ? List.of() : List.of(matcher(random));
+      var matching = all.stream().filter(labels -> Matcher.all(matchers, labels)).toList();
+      var expected = new HashMap<String, Integer>();
+      matching.forEach(labels ->
+          labels.forEachLabel(
+              (name, value) -> expected.merge(name + "=" + value, 1, Integer::sum)));
+      var counted = new HashMap<String, Integer>();
+
+      int series =
+          index.count(
+              ValueTest.of(matchers),
+              (name, value, count) -> counted.put(name + "=" + value, count));
+
+      assertThat(series).isEqualTo(matching.size());
+      assertThat(counted).isEqualTo(expected);
     }
   }
 

@@ -7,11 +7,16 @@ import jakarta.ws.rs.HEAD;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.server.Request;
 import tocsin.config.web.Role;
 import tocsin.metering.RequestMemory;
+import tocsin.routing.Route;
 
 /// The liveness, readiness and reload endpoints.
 @Path("/-")
@@ -78,6 +83,32 @@ public final class ControlPages {
   @Path("ready")
   public Response readyHead() {
     return failure().isPresent() ? Response.status(503).build() : ok("");
+  }
+
+  /// The same two pages for `GET`, as handlers that respond while Jersey still starts.
+  public List<FastPathHandler> probes() {
+    return List.of(new Probe("/-/healthy", this::healthy), new Probe("/-/ready", this::ready));
+  }
+
+  private record Probe(String path, Supplier<Response> page) implements FastPathHandler {
+    @Override
+    public Route route() {
+      return new Route(
+          path,
+          Set.of("GET"),
+          Role.VIEWER,
+          Scoping.SHARED,
+          ErrorShape.PLAIN,
+          /* priority= */ false);
+    }
+
+    @Override
+    public Response handle(Request request, InputStream body) {
+      return page.get();
+    }
+
+    @Override
+    public void addHeaders(HttpFields request, HttpFields.Mutable response) {}
   }
 
   /// Reloads the configuration and waits for the result.

@@ -22,9 +22,11 @@ import org.glassfish.jersey.servlet.ServletContainer;
 /// The HTTP server. All resources exist before it listens.
 public final class HttpServer implements AutoCloseable {
   private final Server jetty;
+  private final DeferredServlet api;
 
-  private HttpServer(Server jetty) {
+  private HttpServer(Server jetty, DeferredServlet api) {
     this.jetty = jetty;
+    this.api = api;
   }
 
   /// Starts a server.
@@ -82,10 +84,10 @@ public final class HttpServer implements AutoCloseable {
         components.add(resource);
       }
     }
-    environment
-        .jersey()
-        .replace(_ ->
+    var api =
+        new DeferredServlet(() ->
             new ServletContainer(JerseyApplication.of(components, environment.getObjectMapper())));
+    environment.jersey().replace(_ -> api);
     var router = new FastPathRouter(settings.prefix(), handlers, roles, deadlines, bodies);
     var factory = new JettyFactory(settings, security, router, metrics);
     Server jetty = factory.build(environment);
@@ -99,7 +101,12 @@ public final class HttpServer implements AutoCloseable {
       jetty.stop();
       throw e;
     }
-    return new HttpServer(jetty);
+    return new HttpServer(jetty, api);
+  }
+
+  /// Starts Jersey in the background. Otherwise the first request that needs it does.
+  public void prepareApi() {
+    api.prepare();
   }
 
   /// The bound addresses.

@@ -488,7 +488,7 @@ paths:
         default: {$ref: "#/components/responses/PrometheusError"}
   /api/v1/status/tsdb:
     get:
-      summary: Get cardinality statistics
+      summary: Get cardinality statistics of the series in memory
       parameters: [{name: limit, in: query, description: The maximum number of results, schema: {type: integer}}]
       responses:
         "200":

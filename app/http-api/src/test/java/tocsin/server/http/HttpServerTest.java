@@ -8,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.codahale.metrics.health.HealthCheckRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import jakarta.ws.rs.container.DynamicFeature;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -16,8 +17,11 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,29 @@ class HttpServerTest {
       assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK");
       assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
       assertThat(send(server, "HEAD", "/-/ready").statusCode()).isEqualTo(200);
+    }
+  }
+
+  @Test
+  void probesAreAnsweredWhileJerseyStartsAndOtherRequestsWait() throws Exception {
+    var mayFinish = new CompletableFuture<Void>();
+    var metrics = new PrometheusRegistry();
+    var control = new ControlPages(() -> {}, new HealthCheckRegistry(), Optional::empty);
+    DynamicFeature slow = (_, _) -> mayFinish.join();
+    var resources = new ArrayList<Object>(List.of(control, new MetricsPage(metrics), slow));
+    resources.addAll(control.probes());
+    var settings =
+        new HttpSettings(List.of(new InetSocketAddress("127.0.0.1", 0)), "", 8, Duration.ZERO);
+    try (var server = HttpServer.start(settings, WebSecurity.OPEN, resources, metrics)) {
+      server.prepareApi();
+      var scrape = new FutureTask<>(() -> send(server, "GET", "/metrics"));
+      Thread.ofVirtual().start(scrape);
+
+      assertThat(send(server, "GET", "/-/ready").body()).isEqualTo("OK");
+      assertThat(send(server, "GET", "/-/healthy").body()).isEqualTo("OK");
+      assertThat(scrape).isNotDone();
+      mayFinish.complete(null);
+      assertThat(scrape.get().statusCode()).isEqualTo(200);
     }
   }
 

@@ -103,8 +103,8 @@ public final class Demo {
     var members = new ArrayList<Options>();
     for (int member = 0; member < webPorts.size(); member++) {
       switch (CommandLineReader.read(commandLine(member))) {
-        case Request.Help(String text) -> {
-          out.print(USAGE + text);
+        case Request.Help help -> {
+          out.print(USAGE + help.text());
           return 0;
         }
         case Request.Print(String text) -> {

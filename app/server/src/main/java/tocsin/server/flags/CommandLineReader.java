@@ -31,8 +31,13 @@ public final class CommandLineReader {
     /// Start the server.
     record Serve(Options options) implements Request {}
 
-    /// Print the help and exit with status 0. The text has only the flags.
-    record Help(String text) implements Request {}
+    /// Print the help and exit with status 0.
+    record Help() implements Request {
+      /// The help, with only the flags.
+      public String text() {
+        return definition().getUsageMessage(CommandLine.Help.Ansi.OFF);
+      }
+    }
 
     /// Print the text and exit with status 0.
     record Print(String text) implements Request {}
@@ -57,7 +62,7 @@ public final class CommandLineReader {
         return new Request.Refuse(error(unknown(parsed.unmatched().getFirst())));
       }
       if (parsed.isUsageHelpRequested()) {
-        return new Request.Help(definition().getUsageMessage(CommandLine.Help.Ansi.OFF));
+        return new Request.Help();
       }
       if (flags.version) {
         return new Request.Print(Version.text("tocsin"));

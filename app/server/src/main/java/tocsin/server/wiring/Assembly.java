@@ -252,6 +252,7 @@ public final class Assembly {
       reloader.reloadOrLog();
     }
     configMonitor.start();
+    http.prepareApi();
     http.addresses().forEach(address -> WebSetup.announce(address, security));
     return new Assembly(reloader, http, environment.renamed());
   }

@@ -251,6 +251,7 @@ record HttpRoutes(
     RunbooksMetric.register(registry, externalUrl);
     pages.add(new MetricsPage(registry));
     pages.add(control);
+    pages.addAll(control.probes());
     pages.add(new RequestMetrics(prefix, registry));
     pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts(), member::postRefused));
     pages.add(telemetry.requestHandler());
@@ -431,7 +432,7 @@ record HttpRoutes(
             options.query().features(),
             options.web().adminApi(),
             writes.otlp().isPresent()),
-        new PromStatusResource(process, member.store().store()));
+        new PromStatusResource(process, member.store().store()::headSeries));
   }
 
   private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {

@@ -14,7 +14,7 @@ class CommandLineReaderTest {
   private static Options served(String... arguments) {
     return switch (CommandLineReader.read(arguments)) {
       case Request.Serve(Options options) -> options;
-      case Request.Help(String text) -> throw new AssertionError(text);
+      case Request.Help help -> throw new AssertionError(help.text());
       case Request.Print(String text) -> throw new AssertionError(text);
       case Request.Refuse(String text) -> throw new AssertionError(text);
     };
@@ -23,7 +23,7 @@ class CommandLineReaderTest {
   private static String refused(String... arguments) {
     return switch (CommandLineReader.read(arguments)) {
       case Request.Serve(Options options) -> throw new AssertionError(options);
-      case Request.Help(String text) -> throw new AssertionError(text);
+      case Request.Help help -> throw new AssertionError(help.text());
       case Request.Print(String text) -> throw new AssertionError(text);
       case Request.Refuse(String text) -> text;
     };

@@ -32,6 +32,9 @@ final class DeclaredRoutes {
           List.of("POST /api/v2/alerts"),
           "SilencePostHandler",
           List.of("POST /api/v2/silences"),
+          // Its resource methods declare the same routes.
+          "ControlPages",
+          List.of(),
           "QueryHandlers",
           List.of(
               "GET /api/v1/query",

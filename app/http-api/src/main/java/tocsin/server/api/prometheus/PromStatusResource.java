@@ -12,12 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntBiFunction;
 import tocsin.duration.DurationText;
+import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.promql.ScopedSource;
-import tocsin.promql.source.SeriesSource;
-import tocsin.promql.source.SeriesSource.Series;
-import tocsin.promql.source.SourceException;
+import tocsin.promql.source.LabelCounter;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -32,12 +31,13 @@ public final class PromStatusResource {
   private static final int MAX_LIMIT = 10_000;
 
   private final ProcessView process;
-  private final SeriesSource series;
+  private final ToIntBiFunction<List<Matcher>, LabelCounter> headSeries;
 
-  /// Creates the resource.
-  public PromStatusResource(ProcessView process, SeriesSource series) {
+  /// @param headSeries counts the matching series of the head
+  public PromStatusResource(
+      ProcessView process, ToIntBiFunction<List<Matcher>, LabelCounter> headSeries) {
     this.process = process;
-    this.series = series;
+    this.headSeries = headSeries;
   }
 
   /// The configuration of the rule engine.
@@ -111,7 +111,7 @@ public final class PromStatusResource {
     return tree(replay);
   }
 
-  /// Cardinality statistics.
+  /// Cardinality statistics of the head.
   @GET
   @Path("status/tsdb")
   @Scoped(Scoping.CONFINED)
@@ -119,19 +119,13 @@ public final class PromStatusResource {
     int limit = limit(Parameters.of(uri).text("limit"));
     var status = new StoreStatus();
     Optional<Scope> scope = RequestScope.current();
-    try (var selector = ScopedSource.of(series, scope).prepare(List.of())) {
-      for (Series each : ListedSeries.select(selector, Long.MIN_VALUE, Long.MAX_VALUE)) {
-        status.add(each.labels());
-      }
-    } catch (SourceException e) {
-      throw new PromException(PromException.Kind.INTERNAL, String.valueOf(e.getMessage()));
-    }
+    int series = headSeries.applyAsInt(scope.map(Scope::matcher).stream().toList(), status);
     var head = new LinkedHashMap<String, Object>();
     // Chunks are not counted by team.
     head.put("chunkCount", scope.isPresent() ? 0 : (long) process.gauge(HEAD + "chunks"));
     head.put("minTime", (long) process.gauge(HEAD + "min_time"));
     head.put("maxTime", (long) process.gauge(HEAD + "max_time"));
-    return tree(status.tree(head, limit));
+    return tree(status.tree(series, head, limit));
   }
 
   private static int limit(String text) {

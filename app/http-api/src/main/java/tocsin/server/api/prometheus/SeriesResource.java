@@ -1,6 +1,7 @@
 package tocsin.server.api.prometheus;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Ordering;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -13,10 +14,10 @@ import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -80,11 +81,21 @@ public final class SeriesResource {
     if (parameters.all("match[]").isEmpty()) {
       throw PromException.badData("no match[] parameter provided");
     }
-    var found = new TreeSet<Labels>();
-    forEach(parameters, found::add);
+    long after = after(parameters);
+    long to = until(parameters);
+    int limit = parameters.limit();
+    var found = new ArrayList<Labels>();
+    // Each selection is sorted, so its first series are enough, and one more shows a truncation.
+    forEach(
+        parameters,
+        selection ->
+            selection.stream()
+                .filter(series -> series.mayHold(after, to))
+                .limit(limit == 0 ? Long.MAX_VALUE : limit + 1L)
+                .forEach(series -> found.add(series.labels())));
     return limited(
-        found,
-        parameters.limit(),
+        parameters.all("match[]").size() == 1 ? found : found.stream().sorted().distinct().toList(),
+        limit,
         (json, all) -> {
           json.writeStartArray();
           for (Labels labels : all) {
@@ -113,7 +124,7 @@ public final class SeriesResource {
     return listed(
         parameters,
         source()::names,
-        (labels, names) -> labels.forEachLabel((name, _) -> names.add(name)));
+        (labels, each) -> labels.forEachLabel((name, _) -> each.accept(name)));
   }
 
   /// The values of a label.
@@ -128,7 +139,7 @@ public final class SeriesResource {
     return listed(
         parameters,
         (from, to) -> source().values(name, from, to),
-        (labels, values) -> labels.find(name).ifPresent(values::add));
+        (labels, each) -> labels.find(name).ifPresent(each));
   }
 
   /// Reads names or values from the index, if the source supports that.
@@ -138,22 +149,41 @@ public final class SeriesResource {
 
   /// Lists sorted names or values. Autocompletion sends no matchers, and is served from the index.
   private Response listed(
-      Parameters parameters, IndexLookup known, BiConsumer<Labels, Set<String>> ofSeries) {
-    Set<String> texts = new TreeSet<>(Labels.BYTE_ORDER);
+      Parameters parameters, IndexLookup known, BiConsumer<Labels, Consumer<String>> ofSeries) {
+    long after = after(parameters);
+    long to = until(parameters);
     if (parameters.all("match[]").isEmpty()) {
       try {
-        Optional<Set<String>> all = known.in(after(parameters), until(parameters));
+        Optional<Set<String>> all = known.in(after, to);
         if (all.isPresent()) {
           ListingMemory.reserve(TEXT_BYTES * all.get().size());
-          texts.addAll(all.get());
-          return limited(texts, parameters.limit(), Envelope::texts);
+          return sorted(all.get(), parameters.limit());
         }
       } catch (SourceException e) {
         throw failed(e);
       }
     }
-    forEach(parameters, labels -> ofSeries.accept(labels, texts));
-    return limited(texts, parameters.limit(), Envelope::texts);
+    var texts = new HashSet<String>();
+    forEach(
+        parameters,
+        selection -> {
+          for (Series series : selection) {
+            // Looking at a series' chunks takes its lock, and most series have nothing new.
+            ofSeries.accept(
+                series.labels(),
+                text -> {
+                  if (!texts.contains(text) && series.mayHold(after, to)) {
+                    texts.add(text);
+                  }
+                });
+          }
+        });
+    return sorted(texts, parameters.limit());
+  }
+
+  private static Response sorted(Set<String> texts, int limit) {
+    int wanted = limit == 0 || limit >= texts.size() ? texts.size() : limit + 1;
+    return limited(Ordering.from(Labels.BYTE_ORDER).leastOf(texts, wanted), limit, Envelope::texts);
   }
 
   private static long after(Parameters parameters) {
@@ -221,9 +251,9 @@ public final class SeriesResource {
     json.writeEndArray();
   }
 
-  /// Visits the series that have a chunk overlapping the range. Prometheus does the same for
-  /// `/series`, but lists the names and values of whole blocks.
-  private void forEach(Parameters parameters, Consumer<Labels> each) {
+  /// Visits the selection of each `match[]`. Callers keep the series that have a chunk in the
+  /// range. Prometheus does the same for `/series`, but lists the names and values of whole blocks.
+  private void forEach(Parameters parameters, Consumer<List<Series>> each) {
     long after = after(parameters);
     long to = until(parameters);
     List<List<Matcher>> all = new ArrayList<>();
@@ -238,11 +268,7 @@ public final class SeriesResource {
     }
     for (List<Matcher> matchers : all) {
       try (var selector = source().prepare(matchers)) {
-        for (Series series : ListedSeries.select(selector, after, to)) {
-          if (series.mayHold(after, to)) {
-            each.accept(series.labels());
-          }
-        }
+        each.accept(ListedSeries.select(selector, after, to));
       } catch (SourceException e) {
         throw failed(e);
       }

@@ -8,19 +8,19 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tocsin.json.GoJson;
-import tocsin.labels.Labels;
 
 class StoreStatusTest {
   @Test
   void theLargestComeFirstAndNamesBreakTies() throws IOException {
     var status = new StoreStatus();
-    status.add(Labels.of("__name__", "up", "job", "a"));
-    status.add(Labels.of("__name__", "up", "job", "bb"));
-    status.add(Labels.of("__name__", "down", "job", "a"));
+    status.count("__name__", "up", 2);
+    status.count("__name__", "down", 1);
+    status.count("job", "a", 2);
+    status.count("job", "bb", 1);
 
     var bytes = new ByteArrayOutputStream();
     GoJson.PROMETHEUS.write(
-        bytes, json -> JsonTree.write(json, status.tree(Map.of("chunkCount", 7L), 2)));
+        bytes, json -> JsonTree.write(json, status.tree(3, Map.of("chunkCount", 7L), 2)));
 
     assertThat(bytes.toString(StandardCharsets.UTF_8).replace('"', '\''))
         .isEqualTo(
