@@ -1,7 +1,7 @@
 package tocsin.server;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.StringJoiner;
@@ -42,6 +43,8 @@ final class Training {
           "/api/v2/receivers",
           "/api/v1/query?query=up",
           "/api/v1/rules",
+          "/api/v1/series?match%5B%5D=up",
+          "/api/v1/label/job/values?match%5B%5D=up",
           "/alerts",
           "/silences",
           "/rules",
@@ -94,24 +97,46 @@ final class Training {
 
   private static void serve(Path folder) throws IOException, StartException, InterruptedException {
     Path config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG);
-    Request request =
-        CommandLineReader.read(
-            "--config.file=" + config,
-            "--storage.path=" + folder.resolve("data"),
-            "--web.listen-address=127.0.0.1:0",
-            "--cluster.listen-address=127.0.0.1:0",
-            "--cluster.settle-timeout=0s");
-    if (!(request instanceof Request.Serve(var options))) {
-      throw new IllegalStateException("the training's flags were not accepted: " + request);
-    }
     try (var lifecycle = new Lifecycle()) {
-      visit(Assembly.open(options, lifecycle).addresses().getFirst(), config);
+      String base = open(config, folder.resolve("first"), lifecycle, List.of());
+      visit(base, config);
+      // A member that restarts joins its peers and catches up before it is ready.
+      try (var second = new Lifecycle()) {
+        open(
+            config,
+            folder.resolve("second"),
+            second,
+            List.of("--cluster.peer=" + clusterAddress(base)));
+      }
     }
   }
 
-  private static void visit(InetSocketAddress address, Path config)
-      throws IOException, InterruptedException {
-    String base = "http://127.0.0.1:" + address.getPort();
+  private static String clusterAddress(String base) throws IOException {
+    try (var status = URI.create(base + "/api/v2/status").toURL().openStream()) {
+      return new ObjectMapper().readTree(status).at("/cluster/peers/0/address").asText();
+    }
+  }
+
+  /// Starts a member, and returns its URL.
+  private static String open(Path config, Path data, Lifecycle lifecycle, List<String> moreFlags)
+      throws StartException, InterruptedException {
+    var flags =
+        new ArrayList<>(
+            List.of(
+                "--config.file=" + config,
+                "--storage.path=" + data,
+                "--web.listen-address=127.0.0.1:0",
+                "--cluster.listen-address=127.0.0.1:0",
+                "--cluster.settle-timeout=0s"));
+    flags.addAll(moreFlags);
+    Request request = CommandLineReader.read(flags.toArray(String[]::new));
+    if (!(request instanceof Request.Serve(var options))) {
+      throw new IllegalStateException("the training's flags were not accepted: " + request);
+    }
+    return "http://127.0.0.1:" + Assembly.open(options, lifecycle).addresses().getFirst().getPort();
+  }
+
+  private static void visit(String base, Path config) throws IOException, InterruptedException {
     try (var client = HttpClient.newHttpClient()) {
       post(client, base, "[{\"labels\":{\"alertname\":\"x\"}}]");
       storm(client, base, config);
