@@ -37,6 +37,7 @@ final class ExampleMember implements AutoCloseable {
 
   private static final String UPLOAD =
       "alertmanager_config: '{route: {receiver: a}, receivers: [{name: a}]}'";
+  static final String EVENT_SENDER = "Bearer sender-key-0123456789abcdef01234";
   private static final String API = "/api/tocsin/v1";
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -76,6 +77,7 @@ final class ExampleMember implements AutoCloseable {
         """
         rule_files: [rules.yml]
         evaluation: {late_data_tolerance: 0s}
+        event_senders: {grafana: {routing_key: sender-key-0123456789abcdef01234}}
         on_call:
           people: {ana: {notify: [{receiver: team}]}, ben: {notify: [{receiver: team}]}}
           heartbeats: {backup: {timeout: 1d}}

@@ -240,7 +240,8 @@ final class LargeRequestTest {
             "\r\n",
             operation.method() + " " + url + " HTTP/1.1",
             "Host: " + member.address().getAuthority(),
-            "Authorization: " + ExampleMember.ADMIN,
+            "Authorization: "
+                + (url.contains("/v1/events?") ? ExampleMember.EVENT_SENDER : ExampleMember.ADMIN),
             "Sec-Fetch-Site: same-origin",
             url.startsWith("/mimir/") || url.contains("/v1/config/")
                 ? "X-Scope-OrgID: " + ExampleMember.TENANT

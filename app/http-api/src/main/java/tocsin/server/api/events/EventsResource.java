@@ -27,7 +27,7 @@ import tocsin.server.responses.NameResponse;
 @Path("/api/tocsin/v1/events")
 @Scoped(Scoping.CONFINED)
 public final class EventsResource {
-  private static final int MAX_BYTES = 16 << 20;
+  private static final int MAX_BYTES = 10 << 20;
 
   private final EventSenders senders;
   private final EventAlerts alerts;
