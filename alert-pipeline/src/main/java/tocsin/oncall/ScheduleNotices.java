@@ -74,7 +74,17 @@ public final class ScheduleNotices {
 
   /// Call it when there may be new schedules.
   public void reloaded() {
-    if (started && !checking && !(seen.isEmpty() && rosters.isEmpty())) {
+    if (!started) {
+      return;
+    }
+    for (Roster roster : rosters.all()) {
+      Schedule schedule = roster.schedule();
+      // A handoff may come before the first check. A calendar has that time to arrive.
+      if (schedule.calendar().isEmpty() && announced.get(schedule.name()).isEmpty()) {
+        announce(schedule, Set.copyOf(roster.at(loop.now()).keySet()));
+      }
+    }
+    if (!checking && !(seen.isEmpty() && rosters.isEmpty())) {
       checking = true;
       loop.after(CHECK_INTERVAL, this::check);
     }

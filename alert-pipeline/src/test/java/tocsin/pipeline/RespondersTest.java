@@ -306,6 +306,26 @@ class RespondersTest {
   }
 
   @Test
+  void aHandoffBeforeTheFirstCheckOfAScheduleIsSeen() {
+    on.shift = Duration.ofHours(1);
+    start(on, 1);
+    on.until(3_595);
+    World.Member member = on.first();
+    var schedules =
+        new ScheduleNotices(
+            member.replication,
+            member.own,
+            member.pipeline.onCallHost().rosters(),
+            _ -> List.of(),
+            member.pipeline.onCallHost().notices(""));
+    var newcomers = new ArrayList<String>();
+    schedules.onHandoff((_, person) -> newcomers.add(person.name()));
+    schedules.start();
+    on.until(3_700);
+    assertThat(newcomers).containsExactly("ben");
+  }
+
+  @Test
   void aTakingAndItsNoteSurviveTheLossOfEveryProcess() {
     Alert first = taken();
     var _ = responders(on).note(List.of(first), "ana", "Failing over");
