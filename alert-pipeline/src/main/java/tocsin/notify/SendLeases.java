@@ -51,6 +51,9 @@ final class SendLeases {
   /// attempt, whose outcome it will learn.
   private final Map<LogKey, Set<Fingerprint>> inherited = new HashMap<>();
 
+  /// The keys whose last request lost to a peer's.
+  private final Set<LogKey> lost = new HashSet<>();
+
   SendLeases(
       ReplicatedMap<LogKey, Claim> map,
       NotificationLog log,
@@ -65,6 +68,7 @@ final class SendLeases {
     map.watch((key, _, after) -> {
       if (after.isEmpty()) {
         inherited.remove(key);
+        lost.remove(key);
       }
     });
   }
@@ -153,14 +157,22 @@ final class SendLeases {
   /// Empty if the lease has ended.
   private Optional<PeerWait.LeaseHeld> held(LogKey key, Claim lease) {
     Instant until = lease.until();
-    if (isSlow() && unrecorded(key).isPresent()) {
+    if (unrecorded(key).isEmpty()) {
+      lost.remove(key);
+    } else if (isSlow()) {
       Duration roundTrip = peers.lag(lease.holder()).plus(peers.backlog());
-      until = until.plus(roundTrip.multipliedBy(ROUND_TRIPS_TO_RECORD));
+      until = until.plus(roundTrip.multipliedBy(roundTripsToWait(key)));
     }
     if (!until.isAfter(loop.now()) || Instants.isFromFuture(lease.until(), loop.now())) {
       return Optional.empty();
     }
     return Optional.of(new PeerWait.LeaseHeld(lease.holder(), until));
+  }
+
+  /// Two slow members that wait equally long can each take the lease before the other has read its
+  /// replies, again and again. So after a loss, a member waits the longer the later its turn is.
+  private long roundTripsToWait(LogKey key) {
+    return ROUND_TRIPS_TO_RECORD * (lost.contains(key) ? 1L + 2L * rank(key) : 1L);
   }
 
   /// How long a lease request waits for slow peers. Two members send the same notification only if
@@ -232,8 +244,10 @@ final class SendLeases {
     // If the winner has left since, others may have lost to it too, so all must ask again.
     Optional<Claim> winner = map.get(key).filter(lease -> !isOwn(lease));
     if (winner.isPresent()) {
+      lost.add(key);
       return new LeaseResult.HeldByPeer(winner.get().holder());
     }
+    lost.remove(key);
     return switch (written) {
       case WriteResult.Replicated _ -> new LeaseResult.Granted();
       case WriteResult.LocalOnly(var reason) ->
