@@ -24,6 +24,8 @@ public record ConfigDocument(
     YamlNode expanded, YamlNode printable, ConfigSources sources, UnaryOperator<String> redaction) {
   private static final String EXPAND_ENV = "expand_env";
 
+  /// Expands the variables of a file.
+  ///
   /// @param limit if present, the only files and variables that the document may use
   public static ConfigDocument of(
       Path file,

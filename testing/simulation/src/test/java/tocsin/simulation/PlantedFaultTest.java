@@ -22,7 +22,7 @@ final class PlantedFaultTest {
           """
           store       | storage.local.Replay#sample                  | CRASHES_AND_LAG | 1 | WRONG_RECORD
           replication | storage.replication.PeerStream#apply         | NONE            | 0 | WRONG_RECORD FALSE_PAGE
-          rules       | rules.internal.replicated.RuleStates#put     | CRASHES         | 0 | MISSED_PAGE
+          rules       | rules.replicated.RuleStates#put              | CRASHES         | 0 | MISSED_PAGE
           alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG             | 6 | MISSED_PAGE
           pipeline    | inhibit.Inhibitor#observe                    | NONE            | 0 | INHIBITED_PAGE
           mesh        | mesh.MapReplica#receive                      | NONE            | 0 | DUPLICATE
@@ -40,10 +40,10 @@ final class PlantedFaultTest {
       delimiter = '|',
       textBlock =
           """
-          RIVAL_STATE     | rules.internal.replicated.RivalChanges#follow        | +High       | +High -High +High
-          RESTART_IN_LAG  | rules.internal.backlog.LagStarts#fellBehind          | +High -High | ''
-          OLD_SPIKE       | rules.internal.backlog.SteadyAge#isKnown             | ''          | +High -High
-          STALE_INHIBITOR | pipeline.internal.late.hidden.HiddenIncidents#search | +High -High | ''
+          RIVAL_STATE     | rules.replicated.RivalChanges#follow                 | +High       | +High -High +High
+          RESTART_IN_LAG  | rules.backlog.LagStarts#fellBehind                   | +High -High | ''
+          OLD_SPIKE       | rules.backlog.SteadyAge#isKnown                      | ''          | +High -High
+          STALE_INHIBITOR | late.hidden.HiddenIncidents#search                   | +High -High | ''
           """)
   void aScriptNeedsItsMechanism(String script, String method, String intact, String without) {
     UnaryOperator<String> faulty = new EmptiedMethodLoader(method).create(LateDataScripts.class);
