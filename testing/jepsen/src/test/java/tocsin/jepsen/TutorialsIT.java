@@ -102,7 +102,9 @@ final class TutorialsIT {
       shell.destroyForcibly();
     }
     assertThat(shell.waitFor()).as(Files.readString(output)).isZero();
-    assertThat(withoutTimes(Files.readString(output))).contains(expected);
+    // Tables pad their last column.
+    String printed = Files.readString(output).replaceAll("(?m) +$", "");
+    assertThat(withoutTimes(printed)).contains(expected);
   }
 
   /// Masks times, which have a date if they are on another day, and durations.
