@@ -24,6 +24,7 @@ import tocsin.notify.lease.LeaseResult;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.replica.ReplicatedMap;
+import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
 
@@ -51,8 +52,8 @@ final class SendLeases {
   /// attempt, whose outcome it will learn.
   private final Map<LogKey, Set<Fingerprint>> inherited = new HashMap<>();
 
-  /// The keys whose last request lost to a peer's.
-  private final Set<LogKey> lost = new HashSet<>();
+  /// The keys whose last request lost to a peer's, with the notification log's stamp at that time.
+  private final Map<LogKey, Optional<Stamp>> lost = new HashMap<>();
 
   SendLeases(
       ReplicatedMap<LogKey, Claim> map,
@@ -157,9 +158,7 @@ final class SendLeases {
   /// Empty if the lease has ended.
   private Optional<PeerWait.LeaseHeld> held(LogKey key, Claim lease) {
     Instant until = lease.until();
-    if (unrecorded(key).isEmpty()) {
-      lost.remove(key);
-    } else if (isSlow()) {
+    if (unrecorded(key).isPresent() && isSlow()) {
       Duration roundTrip = peers.lag(lease.holder()).plus(peers.backlog());
       until = until.plus(roundTrip.multipliedBy(roundTripsToWait(key)));
     }
@@ -172,7 +171,8 @@ final class SendLeases {
   /// Two slow members that wait equally long can each take the lease before the other has read its
   /// replies, again and again. So after a loss, a member waits the longer the later its turn is.
   private long roundTripsToWait(LogKey key) {
-    return ROUND_TRIPS_TO_RECORD * (lost.contains(key) ? 1L + 2L * rank(key) : 1L);
+    boolean lostSinceLastEntry = log.stamp(key).equals(lost.get(key));
+    return ROUND_TRIPS_TO_RECORD * (lostSinceLastEntry ? 1L + 2L * rank(key) : 1L);
   }
 
   /// How long a lease request waits for slow peers. Two members send the same notification only if
@@ -244,7 +244,7 @@ final class SendLeases {
     // If the winner has left since, others may have lost to it too, so all must ask again.
     Optional<Claim> winner = map.get(key).filter(lease -> !isOwn(lease));
     if (winner.isPresent()) {
-      lost.add(key);
+      lost.put(key, log.stamp(key));
       return new LeaseResult.HeldByPeer(winner.get().holder());
     }
     lost.remove(key);
