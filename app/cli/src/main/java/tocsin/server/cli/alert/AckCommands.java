@@ -8,11 +8,13 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.server.cli.command.Arguments;
+import tocsin.server.cli.command.AuthorOption;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
@@ -41,10 +43,7 @@ public final class AckCommands {
   static final class Add implements Callable<Integer> {
     private final Globals globals;
 
-    @Option(
-        names = {"-a", "--author"},
-        description = "Name to record as the author.")
-    String author = System.getProperty("user.name", "");
+    @Mixin AuthorOption author = new AuthorOption();
 
     @Option(
         names = {"-c", "--comment"},
@@ -75,7 +74,7 @@ public final class AckCommands {
       if (group) {
         asked.put("group", true);
       }
-      asked.put("createdBy", author).put("comment", comment).put("duration", duration);
+      asked.put("createdBy", author.name()).put("comment", comment).put("duration", duration);
       print(globals, globals.own().post(PATH, asked));
       return 0;
     }
@@ -102,10 +101,7 @@ public final class AckCommands {
   static final class Remove implements Callable<Integer> {
     private final Globals globals;
 
-    @Option(
-        names = {"-a", "--author"},
-        description = "Name to record as the author.")
-    String author = System.getProperty("user.name", "");
+    @Mixin AuthorOption author = new AuthorOption();
 
     @Parameters(arity = "1..*", description = "Fingerprints.")
     List<String> alerts = List.of();
@@ -116,7 +112,7 @@ public final class AckCommands {
 
     @Override
     public Integer call() {
-      String by = QueryString.of(List.of(Map.entry("by", author)));
+      String by = QueryString.of(List.of(Map.entry("by", author.name())));
       alerts.forEach(each -> globals.own().delete(PATH + "/" + QueryString.encode(each) + by));
       return 0;
     }

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tocsin.server.cli.command.AuthorOption;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.TocsinApi;
@@ -23,10 +25,7 @@ public final class NoteCommand implements Callable<Integer> {
 
   private final Globals globals;
 
-  @Option(
-      names = {"-a", "--author"},
-      description = "Name to record as the author.")
-  String author = System.getProperty("user.name", "");
+  @Mixin AuthorOption author = new AuthorOption();
 
   @Option(
       names = {"-c", "--comment", "--note"},
@@ -76,7 +75,7 @@ public final class NoteCommand implements Callable<Integer> {
         .post(
             PATH,
             AckCommands.about(alerts, globals)
-                .put("createdBy", author)
+                .put("createdBy", author.name())
                 .put("text", text)
                 .put("group", group));
   }

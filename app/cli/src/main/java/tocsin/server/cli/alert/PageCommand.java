@@ -5,8 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tocsin.server.cli.command.AuthorOption;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.TocsinApi;
@@ -23,10 +25,7 @@ public final class PageCommand implements Callable<Integer> {
 
   private final Globals globals;
 
-  @Option(
-      names = {"-a", "--author"},
-      description = "Name to record as the author.")
-  String author = System.getProperty("user.name", "");
+  @Mixin AuthorOption author = new AuthorOption();
 
   @Option(names = "--note", description = "What you need from them.")
   String note = "";
@@ -77,6 +76,8 @@ public final class PageCommand implements Callable<Integer> {
         alerts.isEmpty() ? Json.MAPPER.createObjectNode() : AckCommands.about(alerts, globals);
     return globals
         .own()
-        .post(PATH, asked.put("receiver", receiver).put("createdBy", author).put("note", note));
+        .post(
+            PATH,
+            asked.put("receiver", receiver).put("createdBy", author.name()).put("note", note));
   }
 }

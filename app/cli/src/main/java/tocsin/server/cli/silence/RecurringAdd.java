@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tocsin.config.ScheduleSyntax;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
 import tocsin.server.cli.command.Arguments;
+import tocsin.server.cli.command.AuthorOption;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
@@ -24,10 +26,7 @@ public final class RecurringAdd implements Callable<Integer> {
   @Option(names = "--name", required = true, description = "Unique name.")
   String name = "";
 
-  @Option(
-      names = {"-a", "--author"},
-      description = "Name to record as the author.")
-  String author = System.getProperty("user.name", "");
+  @Mixin AuthorOption author = new AuthorOption();
 
   @Option(
       names = {"-c", "--comment"},
@@ -76,7 +75,7 @@ public final class RecurringAdd implements Callable<Integer> {
         Json.MAPPER
             .createObjectNode()
             .put("name", name)
-            .put("createdBy", author)
+            .put("createdBy", author.name())
             .put("comment", comment)
             .put("replace", replace);
     var list = body.putArray("matchers");

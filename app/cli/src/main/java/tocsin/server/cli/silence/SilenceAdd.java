@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tocsin.labels.Contradictions;
@@ -13,6 +14,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.server.cli.command.AlertmanagerApi;
 import tocsin.server.cli.command.Arguments;
+import tocsin.server.cli.command.AuthorOption;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.output.Json;
@@ -22,10 +24,7 @@ import tocsin.server.cli.output.Json;
 public final class SilenceAdd implements Callable<Integer> {
   private final Globals globals;
 
-  @Option(
-      names = {"-a", "--author"},
-      description = "Name to record as the author.")
-  String author = System.getProperty("user.name", "");
+  @Mixin AuthorOption author = new AuthorOption();
 
   @Option(
       names = "--require-comment",
@@ -81,7 +80,7 @@ public final class SilenceAdd implements Callable<Integer> {
     read.forEach(matcher -> write(list.addObject(), matcher));
     silence.put("startsAt", from.toString());
     silence.put("endsAt", to.toString());
-    silence.put("createdBy", author);
+    silence.put("createdBy", author.name());
     silence.put("comment", comment);
     if (!annotations.isEmpty()) {
       silence.set("annotations", Arguments.annotations(annotations, globals));
