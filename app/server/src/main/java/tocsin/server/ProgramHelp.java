@@ -34,7 +34,16 @@ final class ProgramHelp {
 
   /// The output of a hidden flag, if the arguments contain one.
   static Optional<String> output(String... arguments) {
-    return HiddenFlags.output(List.of(arguments), () -> definition(arguments[0]));
+    return HiddenFlags.output(List.of(arguments), () -> definitionFor(List.of(arguments)));
+  }
+
+  /// Completion runs at each press of the tab key. Once a subcommand has been typed, it needs
+  /// neither the others nor the server's flags.
+  private static CommandLine definitionFor(List<String> arguments) {
+    String first = arguments.getFirst();
+    boolean completesSubcommand =
+        first.equals("--completion-bash") && arguments.size() > 1 && Cli.has(arguments.get(1));
+    return completesSubcommand ? Cli.definition("tocsin", arguments.get(1)) : definition(first);
   }
 
   /// The output of `--help`.

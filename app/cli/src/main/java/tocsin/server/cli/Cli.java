@@ -280,9 +280,14 @@ public final class Cli {
 
   /// All subcommands with their flags, for help and completion.
   public static CommandLine definition(String program) {
+    return definition(program, "");
+  }
+
+  /// The same, or only the subcommand `first` if there is one of that name.
+  public static CommandLine definition(String program, String first) {
     var none = new Streams(InputStream.nullInputStream(), System.out, System.err);
     return commandLine(
-        program, new Globals(none, Optional.empty()), ConfigDefaults.of(List.of()), "");
+        program, new Globals(none, Optional.empty()), ConfigDefaults.of(List.of()), first);
   }
 
   /// Adds `--help` and `--version` to every subcommand, as amtool and promtool do.
