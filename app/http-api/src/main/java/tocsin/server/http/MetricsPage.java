@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 
 /// `/metrics`, in text format 0.0.4 or OpenMetrics.
@@ -37,7 +36,7 @@ public final class MetricsPage {
     ExpositionFormatWriter writer = openMetrics.accepts(accept) ? openMetrics : text;
     boolean gzip = encodings != null && encodings.contains("gzip");
     var bytes = new ByteArrayOutputStream(64 * 1024);
-    try (OutputStream out = gzip ? new GZIPOutputStream(bytes) : bytes) {
+    try (OutputStream out = gzip ? Compression.of("gzip", bytes) : bytes) {
       writer.write(out, registry.scrape());
     }
     var response = Response.ok(bytes.toByteArray(), writer.getContentType());

@@ -14,6 +14,7 @@ import org.eclipse.jetty.http.QuotedQualityCSV;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.SourceException;
+import tocsin.server.http.Compression;
 import tocsin.server.http.ErrorShape;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -55,7 +56,7 @@ public final class FederateResource {
   private static Response respond(Federation.Page page, String encoding) {
     StreamingOutput compressed =
         out -> {
-          try (DeflaterOutputStream packed = PromConventions.compressor(encoding, out)) {
+          try (DeflaterOutputStream packed = Compression.of(encoding, out)) {
             page.body().writeTo(packed);
           }
         };

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.DeflaterOutputStream;
-import java.util.zip.GZIPOutputStream;
+import tocsin.server.http.Compression;
 import tocsin.server.http.ErrorShape;
 
 /// CORS, compression and the error format of the Prometheus API.
@@ -107,12 +107,6 @@ public final class PromConventions
     }
   }
 
-  static DeflaterOutputStream compressor(String encoding, OutputStream out) throws IOException {
-    return encoding.equals("gzip")
-        ? new GZIPOutputStream(out, 16 * 1024)
-        : new DeflaterOutputStream(out);
-  }
-
   /// Returns the first supported encoding. Like Prometheus, it ignores weights.
   static String encoding(@org.jspecify.annotations.Nullable String header) {
     if (header == null) {
@@ -135,7 +129,7 @@ public final class PromConventions
       return;
     }
     OutputStream plain = context.getOutputStream();
-    DeflaterOutputStream packed = compressor(encoding.toString(), plain);
+    DeflaterOutputStream packed = Compression.of(encoding.toString(), plain);
     context.setOutputStream(packed);
     try {
       context.proceed();

@@ -25,6 +25,7 @@ import tocsin.promql.eval.Result;
 import tocsin.promql.parse.ParseException;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ClientWatch.Watching;
+import tocsin.server.http.Compression;
 import tocsin.server.http.FastPathHandler;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoping;
@@ -125,7 +126,7 @@ public final class QueryHandlers {
         return out;
       }
       response.put(HttpHeader.CONTENT_ENCODING, encoding);
-      return PromConventions.compressor(encoding, out);
+      return Compression.of(encoding, out);
     }
   }
 
