@@ -424,6 +424,11 @@ public final class Head {
     return index.names();
   }
 
+  /// Whether any series has a label of this name.
+  public boolean hasLabel(String name) {
+    return index.hasName(name);
+  }
+
   /// The values of a label.
   public Set<String> labelValues(String name) {
     return index.values(name);

@@ -391,6 +391,15 @@ final class LabelIndex {
     }
   }
 
+  boolean hasName(String name) {
+    lock.readLock().lock();
+    try {
+      return names.containsKey(name);
+    } finally {
+      lock.readLock().unlock();
+    }
+  }
+
   /// The values of a label.
   Set<String> values(String name) {
     lock.readLock().lock();

@@ -243,7 +243,13 @@ public final class LocalStore implements SeriesSource, SampleSink, AutoCloseable
   public Selector prepare(List<Matcher> matchers) {
     var stored = new StoreSelector(head, blocks, matchers);
     ReplicaJoin.Rule rule = replicas;
-    return rule.appliesTo(matchers) ? new ReplicaJoin(stored, rule) : stored;
+    return rule.appliesTo(matchers) ? new ReplicaJoin(stored, rule, this::hasLabel) : stored;
+  }
+
+  /// The head comes first, because a series leaves it only after its block has been added.
+  private boolean hasLabel(String name) {
+    return head.hasLabel(name)
+        || blocks.all().stream().anyMatch(block -> block.labelNames().contains(name));
   }
 
   /// Makes selectors that are prepared from now on read the series of replicas as one series,

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.DamageAwareSelector;
@@ -30,6 +31,7 @@ final class ReplicaJoin implements DamageAwareSelector {
   private final ReentrantLock lock = new ReentrantLock();
   private final DamageAwareSelector stored;
   private final Rule rule;
+  private final Predicate<String> isStoredLabel;
 
   /// The last selection of the store, and what was made of it.
   private Selection input = Selection.EMPTY;
@@ -54,9 +56,11 @@ final class ReplicaJoin implements DamageAwareSelector {
     }
   }
 
-  ReplicaJoin(DamageAwareSelector stored, Rule rule) {
+  /// @param isStoredLabel whether any series of the store has a label of this name
+  ReplicaJoin(DamageAwareSelector stored, Rule rule, Predicate<String> isStoredLabel) {
     this.stored = stored;
     this.rule = rule;
+    this.isStoredLabel = isStoredLabel;
   }
 
   @Override
@@ -67,7 +71,7 @@ final class ReplicaJoin implements DamageAwareSelector {
     try {
       Selection now = stored.select(fromExclusive, toInclusive, cancellationCheck);
       boolean changed = now != input;
-      boolean replicas = changed ? now.series().stream().anyMatch(this::isOfReplica) : hasReplicas;
+      boolean replicas = changed ? containsReplicas(now) : hasReplicas;
       boolean all = replicas && rule.isInEffect().getAsBoolean();
       if (!replicas) {
         output = now;
@@ -83,6 +87,12 @@ final class ReplicaJoin implements DamageAwareSelector {
     } finally {
       lock.unlock();
     }
+  }
+
+  /// Most stores have none, which their index shows without a look at each series.
+  private boolean containsReplicas(Selection selection) {
+    return rule.labels().names().stream().anyMatch(isStoredLabel)
+        && selection.series().stream().anyMatch(this::isOfReplica);
   }
 
   /// An alert keeps the labels that it was first sent with, and its series must have them too.

@@ -315,6 +315,20 @@ final class DefaultReplicasTest {
     assertThat(query("up").getFirst().labels().get("prometheus_replica")).isEqualTo("0");
   }
 
+  @Test
+  void replicasThatOnlyABlockHoldsAreStillJoined() throws IOException {
+    upgraded = false;
+    rounds(4, () -> scrape(a, replica("0"), "web-1"));
+    upgraded = true;
+    rounds(4 * 240, () -> scrape(a, replica("0"), "web-1"));
+    // The first call closes the range, and the second writes its block.
+    store.maintain(loop.now());
+    store.maintain(loop.now());
+
+    assertThat(store.headValues("prometheus_replica")).isEmpty();
+    assertThat(values("count_over_time(up[5h])")).containsExactly(4 + 4 * 240.0);
+  }
+
   /// The labels go between two targets' scrapes, and rules are evaluated in between.
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
