@@ -18,10 +18,15 @@ import tocsin.yaml.YamlNode.Scalar;
 
 /// An `alertmanager.yml` with its included files merged and its environment variables expanded.
 ///
-/// @param printable the same document, without the values of variables that may be secrets
+/// @param written the main file alone, as it was parsed
+/// @param printable the expanded document, without the values of variables that may be secrets
 /// @param redaction removes the values of variables from a message
 public record ConfigDocument(
-    YamlNode expanded, YamlNode printable, ConfigSources sources, UnaryOperator<String> redaction) {
+    YamlNode written,
+    YamlNode expanded,
+    YamlNode printable,
+    ConfigSources sources,
+    UnaryOperator<String> redaction) {
   private static final String EXPAND_ENV = "expand_env";
 
   /// Expands the variables of a file.
@@ -34,7 +39,7 @@ public record ConfigDocument(
       Optional<ConfigSources> limit,
       Problems problems) {
     if (!(top instanceof Mapping mapping)) {
-      return new ConfigDocument(top, top, ConfigSources.NONE, UnaryOperator.identity());
+      return new ConfigDocument(top, top, top, ConfigSources.NONE, UnaryOperator.identity());
     }
     var variables =
         new EnvironmentExpander(
@@ -48,9 +53,7 @@ public record ConfigDocument(
     } else if (expands) {
       Variables.adviseOnOtherForms(merged, problems);
     }
-    YamlNode expanded = merged.mapScalars(expand);
-    YamlNode printable =
-        merged.mapScalars(value -> PrintedVariables.choose(value, expand.apply(value)));
+    YamlNode expanded = expands ? merged.mapScalars(expand) : merged;
     var sources =
         new ConfigSources(
             includes.patterns(),
@@ -59,11 +62,15 @@ public record ConfigDocument(
             includes.texts().values().stream().map(Sha256::hex).collect(Collectors.joining())
                 + variables.checksum(),
             FileUses.find(file, expanded, within(limit.map(ConfigSources::fileUses)), problems));
-    return new ConfigDocument(
-        ZeroValues.apply(expanded, problems),
-        ZeroValues.apply(printable, new Problems()),
-        sources,
-        variables::redact);
+    YamlNode complete = ZeroValues.apply(expanded, problems);
+    YamlNode printable = expands ? printable(merged, expand) : complete;
+    return new ConfigDocument(top, complete, printable, sources, variables::redact);
+  }
+
+  private static YamlNode printable(Mapping merged, UnaryOperator<Scalar> expand) {
+    YamlNode chosen =
+        merged.mapScalars(value -> PrintedVariables.choose(value, expand.apply(value)));
+    return ZeroValues.apply(chosen, new Problems());
   }
 
   private static Predicate<String> within(Optional<Set<String>> limit) {

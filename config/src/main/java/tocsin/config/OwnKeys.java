@@ -3,9 +3,7 @@ package tocsin.config;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
-import tocsin.yaml.YamlReader;
 
 /// Finds the keys of `alertmanager.yml` that only Tocsin has, and for which Alertmanager refuses
 /// the file.
@@ -16,9 +14,9 @@ public final class OwnKeys {
   private OwnKeys() {}
 
   /// Their names in a valid configuration, sorted.
-  public static Set<String> in(String text) {
+  public static Set<String> in(YamlNode top) {
     var found = new TreeSet<String>();
-    YamlReader.read("", text, new Problems()).ifPresent(top -> collect("config", top, found));
+    collect("config", top, found);
     return found;
   }
 
@@ -27,8 +25,7 @@ public final class OwnKeys {
       sequence.items().forEach(item -> collect(shape, item, found));
     } else if (node instanceof YamlNode.Mapping mapping) {
       for (String key : mapping.entries().keySet()) {
-        Optional<Shapes.Field> field =
-            Shapes.of(shape).stream().filter(each -> each.name().equals(key)).findFirst();
+        Optional<Shapes.Field> field = Shapes.field(shape, key);
         if (field.isEmpty() && !OLDER_NAMES.contains(key)) {
           found.add(key);
         }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /// The schema of the printed configuration, loaded from `shapes.txt`.
@@ -62,6 +63,16 @@ public final class Shapes {
     return Objects.requireNonNull(ALL.get(shape), shape);
   }
 
+  /// The field of a block that has this name.
+  public static Optional<Field> field(String shape, String name) {
+    for (Field field : of(shape)) {
+      if (field.name().equals(name)) {
+        return Optional.of(field);
+      }
+    }
+    return Optional.empty();
+  }
+
   /// Whether any block has a number, duration or boolean of this name.
   public static boolean isNumberOrFlag(String name) {
     return ALL.values().stream()
@@ -79,7 +90,7 @@ public final class Shapes {
         fields = new ArrayList<>();
         shapes.put(line.substring(1), fields);
       } else if (!line.isEmpty() && !line.startsWith("#")) {
-        fields.add(field(line));
+        fields.add(parse(line));
       }
     }
     return shapes;
@@ -93,7 +104,7 @@ public final class Shapes {
     }
   }
 
-  private static Field field(String line) {
+  private static Field parse(String line) {
     int equals = line.indexOf(" = ");
     String[] words = (equals < 0 ? line : line.substring(0, equals)).split(" ", -1);
     boolean always = words[1].endsWith("!");

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlReader;
 
 /// Compares the reference for `alertmanager.yml` with the readers, and with the schema of
 /// Alertmanager's fields.
@@ -127,7 +128,8 @@ final class AlertmanagerReferenceTest {
   @Test
   void aRollbackWarnsOfExactlyTheAdditions() {
     for (Key key : KEYS) {
-      assertThat(OwnKeys.in(yamlWith(key.parents(), key.name())))
+      String text = yamlWith(key.parents(), key.name());
+      assertThat(OwnKeys.in(YamlReader.read("", text, new Problems()).orElseThrow()))
           .as("%s", key)
           .isEqualTo(key.isAddition() ? Set.of(key.name()) : Set.of());
     }

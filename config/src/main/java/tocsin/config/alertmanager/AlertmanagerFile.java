@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tocsin.config.ConfigDocument;
 import tocsin.config.ConfigSources;
+import tocsin.config.OwnKeys;
 import tocsin.config.RoutingFragment;
 import tocsin.config.TimeIntervalReader;
 import tocsin.config.lint.SpellingLint;
@@ -48,6 +49,7 @@ public final class AlertmanagerFile {
   /// @param warnings likely mistakes that do not prevent loading
   /// @param wording the receivers' templates
   /// @param templates the patterns of the template files
+  /// @param ownKeys the keys of the main file that only Tocsin has, sorted
   /// @param fragments reads the routing of teams; present if this was read from a text
   public record Read(
       PipelineConfig pipeline,
@@ -58,52 +60,14 @@ public final class AlertmanagerFile {
       Optional<TracingSettings> tracing,
       List<EventOutput.Named> eventOutputs,
       ConfigSources sources,
+      List<String> ownKeys,
       Optional<TeamRoutesReader> fragments) {
     /// Copies the lists.
     public Read {
       warnings = List.copyOf(warnings);
       templates = List.copyOf(templates);
       eventOutputs = List.copyOf(eventOutputs);
-    }
-
-    /// A configuration to which teams cannot add.
-    public Read(
-        PipelineConfig pipeline,
-        String printed,
-        List<String> warnings,
-        NotificationTemplates wording,
-        List<String> templates,
-        Optional<TracingSettings> tracing,
-        List<EventOutput.Named> eventOutputs,
-        ConfigSources sources) {
-      this(
-          pipeline,
-          printed,
-          warnings,
-          wording,
-          templates,
-          tracing,
-          eventOutputs,
-          sources,
-          Optional.empty());
-    }
-
-    /// A configuration without tracing or an event recorder.
-    public Read(
-        PipelineConfig pipeline,
-        String printed,
-        List<String> warnings,
-        NotificationTemplates wording,
-        List<String> templates) {
-      this(
-          pipeline,
-          printed,
-          warnings,
-          wording,
-          templates,
-          Optional.empty(),
-          List.of(),
-          ConfigSources.NONE);
+      ownKeys = List.copyOf(ownKeys);
     }
 
     /// Returns a copy with the delivery policies of `tocsin.yml`.
@@ -114,7 +78,16 @@ public final class AlertmanagerFile {
     /// Returns a copy with other routes, receivers and inhibition rules.
     public Read with(PipelineConfig other) {
       return new Read(
-          other, printed, warnings, wording, templates, tracing, eventOutputs, sources, fragments);
+          other,
+          printed,
+          warnings,
+          wording,
+          templates,
+          tracing,
+          eventOutputs,
+          sources,
+          ownKeys,
+          fragments);
     }
 
     /// Returns a copy in which the tenants that a label names have groups of their own.
@@ -228,6 +201,7 @@ public final class AlertmanagerFile {
                 tracing,
                 eventOutputs,
                 document.sources(),
+                List.copyOf(OwnKeys.in(document.written())),
                 Optional.of(
                     new TeamRoutesReader(
                         matchers, network, base, fields.node(), wording, TeamAccess.NONE))));

@@ -49,6 +49,7 @@ final class FragmentMerge {
         file.tracing(),
         file.eventOutputs(),
         file.sources(),
+        file.ownKeys(),
         file.fragments());
   }
 

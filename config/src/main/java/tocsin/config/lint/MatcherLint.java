@@ -34,6 +34,7 @@ public final class MatcherLint {
   private static final Pattern BRACKETED_WORDS = Pattern.compile("\\[\\w{3,}+(\\|\\w{3,}+)++]");
   private static final Pattern PREFIX = Pattern.compile("\\^[\\w-]+[-_/:]");
   private static final Pattern SUFFIX = Pattern.compile("[-_][\\w-]+\\$");
+  private static final Pattern TEMPLATE_FIELD = Pattern.compile("[$.]?[lL]abels\\.\\w+");
   private static final String SEVERITY = "severity";
   private static final List<String> STANDARD_LABELS =
       List.of(Labels.ALERT_NAME, SEVERITY, "instance", "namespace", "cluster");
@@ -85,7 +86,7 @@ public final class MatcherLint {
   /// The standard label that a name is a slip for. Capitals, as in `Severity`, are left alone:
   /// rules and exporters do write them.
   private static Optional<String> intendedName(String name) {
-    if (name.matches("[$.]?[lL]abels\\.\\w+")) {
+    if (TEMPLATE_FIELD.matcher(name).matches()) {
       return Optional.of(name.substring(name.lastIndexOf('.') + 1));
     }
     for (String standard : STANDARD_LABELS) {
@@ -103,7 +104,7 @@ public final class MatcherLint {
   /// A suffix, as in `severity2`, makes another word.
   private static boolean isSlip(String written, String word) {
     return written.equals(word)
-        || (written.length() <= word.length() + 1
+        || (Math.abs(written.length() - word.length()) <= 1
             && !written.startsWith(word)
             && !written.endsWith(word)
             && Spelling.distance(written, word) == 1);

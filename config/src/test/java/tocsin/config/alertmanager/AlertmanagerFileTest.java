@@ -316,6 +316,19 @@ final class AlertmanagerFileTest {
   }
 
   @Test
+  void theKeysThatAlertmanagerRefusesAreKnownAfterReading() {
+    String text =
+        """
+        expand_env: true
+        route: {receiver: a}
+        receivers: [{name: a, slack_configs: [{api_url: 'http://chat/', layout: tocsin}]}]
+        """;
+    assertThat(read(text).orElseThrow().withTenants("team").ownKeys())
+        .containsExactly("expand_env", "layout");
+    assertThat(read(GOOD).orElseThrow().ownKeys()).isEmpty();
+  }
+
+  @Test
   void weekdaysMayCrossTheEndOfTheWeek() {
     TimeInterval interval =
         TimeIntervalReader.interval(

@@ -1,14 +1,17 @@
 package tocsin.labels;
 
-import com.google.re2j.Pattern;
+import com.google.common.base.CharMatcher;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.regex.Pattern;
 
 /// Alertmanager's classic matcher grammar: legacy names, optional quotes and three escapes.
 final class ClassicMatchers {
-  private static final Pattern MATCHER =
-      Pattern.compile("(?s)^\\s*([a-zA-Z_:][a-zA-Z0-9_:]*)\\s*(=~|=|!=|!~)\\s*(.*?)\\s*$");
+  /// Go's `\s`, which lacks the vertical tab.
+  private static final CharMatcher SPACE = CharMatcher.anyOf(" \t\n\f\r");
+
+  private static final Pattern NAME_AND_OPERATOR =
+      Pattern.compile("([a-zA-Z_:][a-zA-Z0-9_:]*+)[ \\t\\n\\f\\r]*+(=~|=|!=|!~)");
 
   private ClassicMatchers() {}
 
@@ -48,8 +51,9 @@ final class ClassicMatchers {
   }
 
   static Matcher one(String text) {
-    com.google.re2j.Matcher found = MATCHER.matcher(text);
-    if (!found.matches()) {
+    String trimmed = SPACE.trimFrom(text);
+    var found = NAME_AND_OPERATOR.matcher(trimmed);
+    if (!found.lookingAt()) {
       throw new IllegalArgumentException("bad matcher format: " + text);
     }
     String operator = found.group(2);
@@ -59,9 +63,7 @@ final class ClassicMatchers {
             .findFirst()
             .orElseThrow();
     return Matcher.of(
-        type,
-        Objects.requireNonNull(found.group(1)),
-        value(Objects.requireNonNull(found.group(3))));
+        type, found.group(1), value(SPACE.trimLeadingFrom(trimmed.substring(found.end()))));
   }
 
   private static String value(String raw) {

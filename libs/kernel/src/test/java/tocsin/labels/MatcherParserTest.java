@@ -59,6 +59,17 @@ final class MatcherParserTest {
   }
 
   @Test
+  void classicMatchersIgnoreOnlyTheSpacesThatGoIgnores() {
+    assertThat(classic.one(" \t\na \f=~\r b\nc \n"))
+        .isEqualTo(Matcher.of(MatchType.MATCHES, "a", "b\nc"));
+    assertThat(classic.one("a= ~b").value()).isEqualTo("~b");
+    assertThat(classic.one("a =  ").value()).isEmpty();
+    assertThat(classic.one("a=\u000bb\u00a0").value()).isEqualTo("\u000bb\u00a0");
+    assertThatThrownBy(() -> classic.one("a b=c")).hasMessage("bad matcher format: a b=c");
+    assertThatThrownBy(() -> classic.one("\u000ba=b")).hasMessageStartingWith("bad matcher");
+  }
+
+  @Test
   void fallbackTakesTheClassicMeaningWhereTheTwoDiffer() {
     assertThat(fallback.list("foo=\"bar\\w\"").getFirst().value()).isEqualTo("bar\\w");
     assertThat(fallback.list("ä=b")).hasSize(1);

@@ -1,14 +1,11 @@
 package tocsin.server.reload;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import tocsin.config.OwnKeys;
 import tocsin.files.LastValidFiles;
-import tocsin.files.TextFiles;
 import tocsin.labels.Quoting;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.ConfiguredReach;
@@ -48,15 +45,11 @@ public record RollbackWarnings(Path data) {
           "These heartbeats end, and nothing will notice a missing ping: "
               + String.join(", ", heartbeats));
     }
-    try {
-      Set<String> keys = OwnKeys.in(TextFiles.read(file));
-      if (!keys.isEmpty()) {
-        warnings.add(
-            "Alertmanager will refuse %s. Remove Tocsin's own keys: %s"
-                .formatted(file, String.join(", ", keys)));
-      }
-    } catch (IOException _) {
-      warnings.add(file + " could not be searched for Tocsin's own keys. Check it with amtool");
+    List<String> keys = loaded.routing().ownKeys();
+    if (!keys.isEmpty()) {
+      warnings.add(
+          "Alertmanager will refuse %s. Remove Tocsin's own keys: %s"
+              .formatted(file, String.join(", ", keys)));
     }
     if (!warnings.equals(read())) {
       store().write(NAME, String.join("\n", warnings));

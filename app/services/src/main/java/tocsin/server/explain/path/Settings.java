@@ -12,6 +12,9 @@ public final class Settings {
 
   /// The settings that differ, as in `for from 1m to 5m`.
   public static Optional<String> difference(Map<String, String> from, Map<String, String> to) {
+    if (from.equals(to)) {
+      return Optional.empty();
+    }
     List<String> changes =
         Stream.concat(from.keySet().stream(), to.keySet().stream())
             .distinct()
@@ -24,6 +27,6 @@ public final class Settings {
                         ShortForms.cut(from.getOrDefault(key, "none")),
                         ShortForms.cut(to.getOrDefault(key, "none"))))
             .toList();
-    return Optional.of(ShortForms.some(changes)).filter(_ -> !changes.isEmpty());
+    return Optional.of(ShortForms.some(changes));
   }
 }
