@@ -42,6 +42,10 @@ choose_compiler() {
   if [ -n "$millicores" ] && [ "$millicores" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
 }
 
+# The options of a run that trains an AOT cache. Without the optimizing compiler, the cache lists no method that each start
+# would have to optimize. With the lower thresholds, it lists those that a member calls only a few times a second.
+training_options='-XX:TieredStopAtLevel=2 -XX:CompileThresholdScaling=0.1'
+
 # Sets $short and $options if the arguments are a subcommand that ends too soon for the optimizing compiler to pay.
 choose_command_options() {
   short='' options=

@@ -53,7 +53,8 @@ final class CommandTraining {
   private CommandTraining() {}
 
   static void run(Path folder) throws IOException {
-    String rules = Files.writeString(folder.resolve("rules.yml"), rules()).toString();
+    String rules =
+        Files.writeString(folder.resolve("rules.yml"), TrainingQueries.rules()).toString();
     String config = Files.writeString(folder.resolve("alertmanager.yml"), CONFIG).toString();
     Path template =
         Files.writeString(
@@ -79,24 +80,6 @@ final class CommandTraining {
       command("silence", "query", url);
       command("silence", "add", "a=b", "--comment=a", url);
     }
-  }
-
-  private static String rules() {
-    var rules = new StringBuilder("groups:\n- name: training\n  interval: 1m\n  rules:\n");
-    for (int i = 0; i < TrainingQueries.ALL.size(); i++) {
-      rules.append(
-"""
-  - {record: 'job:r%1$d', expr: '%2$s'}
-  - alert: A%1$d
-    expr: |
-      %2$s
-    for: 5m
-    labels: {severity: page}
-    annotations: {summary: "{{ if $labels.job }}{{ $labels.job }}{{ end }} is at {{ $value | humanize }}"}
-"""
-              .formatted(i, TrainingQueries.ALL.get(i)));
-    }
-    return rules.toString();
   }
 
   private static void command(String... arguments) throws IOException {

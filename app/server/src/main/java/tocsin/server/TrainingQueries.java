@@ -1,12 +1,13 @@
 package tocsin.server;
 
+import java.time.Instant;
 import java.util.List;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.codec.SeriesProto;
 
-/// Typical samples and queries for the training run.
+/// Typical samples, queries and rules for the training runs.
 final class TrainingQueries {
-  /// Queries over [#samples].
+  /// Queries over [#history].
   static final List<String> ALL =
       List.of(
           "requests_total",
@@ -22,33 +23,69 @@ final class TrainingQueries {
           "max_over_time(sum(rate(requests_total[1m]))[10m:1m])",
           "quantile_over_time(0.9, memory[10m]) and on () vector(time() % 7)");
 
-  private static final int SERIES = 40;
+  private static final int SERIES = 12;
   private static final int SAMPLES = 80;
   private static final long INTERVAL = 15_000;
   private static final List<String> BOUNDS = List.of("0.1", "0.5", "1", "+Inf");
 
   private TrainingQueries() {}
 
-  /// A remote write request whose last samples are at `end`.
-  static byte[] samples(long end) {
-    var message = new ProtoOut(1 << 20);
+  /// A rule file with a recording rule and an alerting rule for each query.
+  static String rules() {
+    var rules = new StringBuilder("groups:\n- name: training\n  interval: 1s\n  rules:\n");
+    for (int i = 0; i < ALL.size(); i++) {
+      rules.append(
+"""
+  - {record: 'job:r%1$d', expr: '%2$s'}
+  - alert: A%1$d
+    expr: |
+      %2$s
+    for: 2s
+    labels: {severity: page}
+    annotations: {summary: "{{ if $labels.job }}{{ $labels.job }}{{ end }} is at {{ $value | humanize }}"}
+"""
+              .formatted(i, ALL.get(i)));
+    }
+    return rules.toString();
+  }
+
+  /// A remote write request with enough samples before `end` for every query.
+  static byte[] history(Instant end) {
+    return samples(end.toEpochMilli() - INTERVAL, SAMPLES);
+  }
+
+  /// A remote write request with one sample for each series.
+  static byte[] scrape(Instant at) {
+    return samples(at.toEpochMilli(), 1);
+  }
+
+  private static byte[] samples(long end, int count) {
+    var message = new ProtoOut(1 << 16);
     for (int i = 0; i < SERIES; i++) {
       String status = i % 4 == 0 ? "500" : "200";
       String bound = BOUNDS.get(i % BOUNDS.size());
-      message.message(1, series("requests_total", "status", status, i, end));
-      message.message(1, series("memory", "job", "node", i, end));
-      message.message(1, series("latency_bucket", "le", bound, i, end));
+      message.message(1, series("up", "job", "node", i, end, count));
+      message.message(1, series("requests_total", "status", status, i, end, count));
+      message.message(1, series("memory", "job", "node", i, end, count));
+      message.message(1, series("latency_bucket", "le", bound, i, end, count));
     }
     return SeriesProto.compress(message.toBytes());
   }
 
   /// `name` must sort after `instance`.
-  private static ProtoOut series(String metric, String name, String value, int number, long end) {
+  private static ProtoOut series(
+      String metric, String name, String value, int number, long end, int count) {
     ProtoOut series =
         SeriesProto.series("__name__", metric, "instance", "host-" + number, name, value);
-    for (int i = 0; i < SAMPLES; i++) {
-      double sample = metric.equals("memory") ? i % 9 + number / 8.0 : 3.0 * i * (number + 1);
-      long at = end - (SAMPLES - 1 - i) * INTERVAL;
+    for (int i = count - 1; i >= 0; i--) {
+      long at = end - i * INTERVAL;
+      long second = at / 1000;
+      double sample =
+          switch (metric) {
+            case "up" -> 1;
+            case "memory" -> second % 9 + number / 8.0;
+            default -> (double) second * (number + 1);
+          };
       SeriesProto.addSample(series, at, sample);
     }
     return series;
