@@ -112,7 +112,13 @@ final class SickMemberIT {
 
       await(
           cluster, "all incidents page", () -> pageCounts().stream().allMatch(count -> count > 0));
-      assertThat(problems(cluster.member(1))).contains("cannot query the storage central");
+      // The list is renewed every five seconds, and a new owner can page sooner.
+      await(
+          cluster,
+          "the second member lists why it has stepped aside",
+          () -> problems(cluster.member(1)).contains("cannot query the storage central"));
+      assertThat(cluster.member(1).daemon().output())
+          .containsOnlyOnce("Leaving rules and notifications to the peers");
       assertThat(problems(cluster.member(2))).doesNotContain("stepped_aside");
       assertThat(pageCounts()).containsOnly(1L);
     } finally {
