@@ -42,7 +42,7 @@ choose_compiler() {
   if [ -n "$millicores" ] && [ "$millicores" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
 }
 
-# The options of a run that trains an AOT cache. Without the optimizing compiler, the cache lists no method that each start
+# The options of the run that trains the server's AOT cache. Without the optimizing compiler, the cache lists no method that each start
 # would have to optimize. With the lower thresholds, it lists those that a member calls only a few times a second.
 training_options='-XX:TieredStopAtLevel=2 -XX:CompileThresholdScaling=0.1'
 

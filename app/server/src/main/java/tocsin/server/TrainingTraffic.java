@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.IntPredicate;
 
 /// What senders, dashboards and people ask of the members of a [Training] run.
 final class TrainingTraffic implements AutoCloseable {
@@ -90,7 +91,8 @@ final class TrainingTraffic implements AutoCloseable {
   void send(List<String> members) throws IOException, InterruptedException {
     String first = members.getFirst();
     for (String member : members) {
-      post(member + "/-/reload", "");
+      require(
+          HttpRequest.newBuilder(URI.create(member + "/-/reload")).POST(BodyPublishers.noBody()));
     }
     write(first, TrainingQueries.history(Instant.now()));
     for (int round = 0; round < ROUNDS || !hasAlerted(first); round++) {
@@ -142,8 +144,8 @@ final class TrainingTraffic implements AutoCloseable {
     String range = "&start=" + (end - 600) + "&end=" + end + "&step=60";
     for (String each : TrainingQueries.ALL) {
       String query = "?query=" + URLEncoder.encode(each, UTF_8);
-      get(member + "/api/v1/query" + query);
-      get(member + "/api/v1/query_range" + query + range);
+      require(HttpRequest.newBuilder(URI.create(member + "/api/v1/query" + query)));
+      require(HttpRequest.newBuilder(URI.create(member + "/api/v1/query_range" + query + range)));
     }
   }
 
@@ -191,11 +193,21 @@ final class TrainingTraffic implements AutoCloseable {
             .POST(BodyPublishers.ofString(body)));
   }
 
+  /// Without the reload or a query, the cache would lack much of what a member runs.
+  private void require(HttpRequest.Builder request) throws IOException, InterruptedException {
+    send(request, status -> status != 200);
+  }
+
   /// A malformed request is a mistake in the training. A member that is short of CPU time or disk
   /// space may refuse others, which is no reason to go without a cache.
   private String send(HttpRequest.Builder request) throws IOException, InterruptedException {
+    return send(request, status -> status == 400 || status == 404);
+  }
+
+  private String send(HttpRequest.Builder request, IntPredicate isFatal)
+      throws IOException, InterruptedException {
     HttpResponse<String> response = client.send(request.build(), BodyHandlers.ofString());
-    if (response.statusCode() == 400 || response.statusCode() == 404) {
+    if (isFatal.test(response.statusCode())) {
       throw new IOException(response.uri() + ": " + response.statusCode() + " " + response.body());
     }
     return response.body();
