@@ -39,6 +39,17 @@ final class WorkThreads {
           case IO, EVALUATIONS -> threads;
         };
     lifecycle.opened(name + " threads", stop);
-    return threads;
+    return work == Work.CONFIGURATION ? task -> threads.execute(() -> run(task, threads)) : threads;
+  }
+
+  /// A shutdown does not wait for the task, so what the task uses may be closed under it.
+  private static void run(Runnable task, ExecutorService threads) {
+    try {
+      task.run();
+    } catch (RuntimeException e) {
+      if (!threads.isShutdown()) {
+        throw e;
+      }
+    }
   }
 }
