@@ -252,7 +252,8 @@ public final class LateAlerts {
     return new Muting(
         stages.stream().map(exemptions::bypassing).map(missed::judging).toList(),
         (alert, route) ->
-            isHeld(alert) && !missed.isMissed(alert) && !exemptions.covers(alert, route));
+            isHeld(alert) && !missed.isMissed(alert) && !exemptions.covers(alert, route),
+        missed::whyNotDue);
   }
 
   /// What the history says about an alert, if it is a missed incident.

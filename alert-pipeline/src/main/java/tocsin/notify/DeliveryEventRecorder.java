@@ -277,15 +277,13 @@ final class DeliveryEventRecorder {
             .with(new EventData.Sent(entry.firing().size())));
   }
 
-  void muted(Flush flush, Muting.Result result) {
+  void muted(Flush flush, Map<Muting.Cause, Map<List<String>, List<Alert>>> muted) {
     var events = new ArrayList<Event>();
-    result
-        .muted()
-        .forEach((cause, groups) ->
-            groups.forEach((by, alerts) -> {
-              metrics.muted(cause, alerts.size());
-              events.add(mutedEvent(flush, cause, by, alerts));
-            }));
+    muted.forEach((cause, groups) ->
+        groups.forEach((by, alerts) -> {
+          metrics.muted(cause, alerts.size());
+          events.add(mutedEvent(flush, cause, by, alerts));
+        }));
     history.stands(flush.key(), flush.route().receiver(), events);
   }
 

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import tocsin.alert.Alert;
 import tocsin.routing.Route;
@@ -15,6 +16,7 @@ import tocsin.routing.Route;
 public final class Muting {
   private final List<MuteStage> stages;
   private final BiPredicate<Alert, Route> held;
+  private final BiFunction<Alert, Route, Optional<String>> notDue;
 
   /// Why an alert is muted.
   public enum Cause {
@@ -65,25 +67,21 @@ public final class Muting {
     List<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall);
   }
 
-  /// What was muted.
-  ///
-  /// @param passed the alerts that nothing mutes
-  /// @param muted the others, by cause, and then by what muted them, such as ids of silences
-  public record Result(List<Alert> passed, Map<Cause, Map<List<String>, List<Alert>>> muted) {}
-
   /// Stages in order.
-  public Muting(List<MuteStage> stages) {
-    this(stages, (_, _) -> false);
-  }
-
-  /// Stages in order, and the alerts that a route sends only where they were sent already.
-  public Muting(List<MuteStage> stages, BiPredicate<Alert, Route> held) {
+  ///
+  /// @param held whether a route sends an alert only where it was sent already
+  /// @param notDue why a route leaves out an alert that nothing mutes, if it does
+  public Muting(
+      List<MuteStage> stages,
+      BiPredicate<Alert, Route> held,
+      BiFunction<Alert, Route, Optional<String>> notDue) {
+    this.notDue = notDue;
     this.held = held;
     this.stages = List.copyOf(stages);
   }
 
-  /// Separates the muted alerts of a flush from the others.
-  public Result apply(Flush flush, Instant wall) {
+  /// The muted alerts of a flush by cause, and then by what mutes them, such as silence IDs.
+  Map<Cause, Map<List<String>, List<Alert>>> muted(Flush flush, Instant wall) {
     List<Alert> left = flush.alerts();
     var muted = new EnumMap<Cause, Map<List<String>, List<Alert>>>(Cause.class);
     for (MuteStage stage : stages) {
@@ -101,10 +99,10 @@ public final class Muting {
       }
       left = passed;
     }
-    return new Result(left, muted);
+    return muted;
   }
 
-  /// Describes the first thing that mutes an alert on a route, if anything does.
+  /// Describes the first thing that keeps an alert from a route, if anything does.
   Optional<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall) {
     for (MuteStage stage : stages) {
       List<String> by = stage.mutedBy(alert, route, nominal, wall);
@@ -112,7 +110,7 @@ public final class Muting {
         return Optional.of(stage.cause().words(by));
       }
     }
-    return Optional.empty();
+    return notDue.apply(alert, route);
   }
 
   boolean isHeld(Alert alert, Route route) {

@@ -382,7 +382,7 @@ public final class Notifications {
     // Reset what is recorded about the earlier incidents of alerts that are new.
     incidents.flushed(flush);
     // Record what is muted. Each attempt applies muting again.
-    recorder.muted(flush, targets.rules().muting().apply(flush, loop.now()));
+    recorder.muted(flush, targets.rules().muting().muted(flush, loop.now()));
     // Acknowledge the alerts that have joined a taken group.
     targets.rules().responses().cover(flush, () -> targets.escalating().of(flush));
     // Start, pass on and stop the timers of escalations.

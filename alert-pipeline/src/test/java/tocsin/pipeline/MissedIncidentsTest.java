@@ -24,6 +24,7 @@ import tocsin.labels.Matcher;
 import tocsin.notify.SendResult;
 import tocsin.notify.plan.MuteAction;
 import tocsin.pipeline.World.Member;
+import tocsin.reason.Reason;
 import tocsin.routing.RouteSpec;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
@@ -541,6 +542,7 @@ final class MissedIncidentsTest {
     world.advance(600);
     assertThat(received).containsExactly("chat Disk 0", "chat Disk 0-40");
     assertThat(verdict(a, "Load")).startsWith("Not sent: it ended within group_wait");
+    assertNothingCountsAsMuted(a);
   }
 
   @Test
@@ -1463,6 +1465,16 @@ final class MissedIncidentsTest {
   }
 
   @Test
+  void aRouteThatHadGotItDoesNotCountAsMuted() {
+    Member a = resolveAHeldAlertThatOnlyChatGot();
+
+    a.pipeline.rewound(List.of(ended("Disk", 0, 90)));
+    world.advance(600);
+
+    assertNothingCountsAsMuted(a);
+  }
+
+  @Test
   void aRouteThatHadGotItStillGetsItsResolution() {
     Member a = resolveAHeldAlertThatOnlyChatGot();
 
@@ -1828,10 +1840,27 @@ final class MissedIncidentsTest {
         .toList();
   }
 
+  private void assertNothingCountsAsMuted(Member member) {
+    assertThat(
+            count(member, "alertmanager_notifications_suppressed", "reason", "mute_time_interval"))
+        .isZero();
+    assertThat(member.pipeline.history().of(labels("Disk").fingerprint(), 100))
+        .extracting(Event::kind)
+        .contains(Event.Kind.DELIVERED)
+        .doesNotContain(Event.Kind.TIME_MUTED);
+    assertThat(World.integrations(member, firing("Disk", 0)))
+        .extracting(Explanation.IntegrationStatus::reason)
+        .doesNotContain(Reason.TIME_MUTED);
+  }
+
   private static double count(Member member, String outcome) {
-    return member.metrics.scrape("tocsin_missed_incidents"::equals).stream()
+    return count(member, "tocsin_missed_incidents", "outcome", outcome);
+  }
+
+  private static double count(Member member, String metric, String label, String value) {
+    return member.metrics.scrape(metric::equals).stream()
         .flatMap(found -> found.getDataPoints().stream())
-        .filter(point -> outcome.equals(point.getLabels().get("outcome")))
+        .filter(point -> value.equals(point.getLabels().get(label)))
         .mapToDouble(point -> ((CounterDataPointSnapshot) point).getValue())
         .sum();
   }

@@ -116,6 +116,7 @@ public sealed interface Detail extends Description {
     public static String summary(Reason reason) {
       return switch (reason) {
         case ENDED_BEFORE_FLUSH -> "it ended within group_wait";
+        case NOT_NEEDED -> "it was notified as it began";
         case INHIBITED -> "at the time, it was inhibited";
         case SILENCED -> "at the time, it was silenced";
         default -> "at the time, it was muted";

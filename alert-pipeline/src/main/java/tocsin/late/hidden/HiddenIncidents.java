@@ -37,7 +37,6 @@ import tocsin.loop.EventLoop;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.NotificationLog;
-import tocsin.notify.Muting.Cause;
 import tocsin.notify.Notifications;
 import tocsin.notify.Peers;
 import tocsin.routing.Route;
@@ -49,10 +48,6 @@ import tocsin.routing.Route;
 /// too. Confined to the pipeline's loop.
 public final class HiddenIncidents {
   private static final BacklogTiming TIMING = BacklogTiming.DEFAULT;
-
-  /// Muting is reported by cause, and a route that has had its turn is closest to a time interval.
-  private static final Skip NOTIFIED =
-      new Skip(Cause.MUTE_TIME, List.of("notified"), "it was notified as it began");
 
   private final Dependencies dependencies;
   private final DeliveryProgress progress;
@@ -349,7 +344,7 @@ public final class HiddenIncidents {
     var skips = new HashMap<>(truth.skips(incident, routes));
     routes.stream()
         .filter(route -> !unnotified.contains(route.id()))
-        .forEach(route -> skips.put(route.id(), NOTIFIED));
+        .forEach(route -> skips.put(route.id(), Skip.NOTIFIED));
     return skips;
   }
 

@@ -44,24 +44,35 @@ public record BacklogEntry(
     DONE
   }
 
-  /// Why a route would not have notified an incident.
+  /// Why a route would not have notified an incident. The stored form always has a cause, which
+  /// means nothing unless the skip [is a mute][#isMute].
   ///
   /// @param by what the mute stage of `cause` reports
   /// @param text the reason for people
   public record Skip(Muting.Cause cause, List<String> by, String text) {
+    static final Skip TOO_SHORT =
+        new Skip(Muting.Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait");
+    public static final Skip NOTIFIED =
+        new Skip(Muting.Cause.MUTE_TIME, List.of("notified"), "it was notified as it began");
+
     /// Copies the list.
     public Skip {
       by = List.copyOf(by);
     }
 
+    boolean isMute() {
+      return !equals(TOO_SHORT) && !equals(NOTIFIED);
+    }
+
     /// The typed reason.
     public Reason reason() {
+      if (!isMute()) {
+        return equals(TOO_SHORT) ? Reason.ENDED_BEFORE_FLUSH : Reason.NOT_NEEDED;
+      }
       return switch (cause) {
         case INHIBITION -> Reason.INHIBITED;
         case SILENCE -> Reason.SILENCED;
-        case ACTIVE_TIME -> Reason.TIME_MUTED;
-        case MUTE_TIME ->
-            by.equals(PastMuting.TOO_SHORT.by()) ? Reason.ENDED_BEFORE_FLUSH : Reason.TIME_MUTED;
+        case ACTIVE_TIME, MUTE_TIME -> Reason.TIME_MUTED;
       };
     }
   }

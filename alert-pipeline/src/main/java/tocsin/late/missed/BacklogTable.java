@@ -210,13 +210,25 @@ public final class BacklogTable {
 
       @Override
       public List<String> mutedBy(Alert alert, Route route, Instant nominal, Instant wall) {
-        Optional<BacklogEntry> incident = missed(alert).filter(each -> !each.follows(alert));
+        Optional<BacklogEntry> incident = judged(alert);
         if (incident.isEmpty()) {
           return present.mutedBy(alert, route, nominal, wall);
         }
         BacklogEntry.Skip skip = incident.get().skips().get(route.id());
-        return skip != null && skip.cause() == cause() ? skip.by() : List.of();
+        return skip != null && skip.isMute() && skip.cause() == cause() ? skip.by() : List.of();
       }
     };
+  }
+
+  /// Why a route leaves out a missed incident that nothing muted, if it does.
+  public Optional<String> whyNotDue(Alert alert, Route route) {
+    return judged(alert)
+        .map(incident -> incident.skips().get(route.id()))
+        .filter(skip -> !skip.isMute())
+        .map(BacklogEntry.Skip::text);
+  }
+
+  private Optional<BacklogEntry> judged(Alert alert) {
+    return missed(alert).filter(incident -> !incident.follows(alert));
   }
 }

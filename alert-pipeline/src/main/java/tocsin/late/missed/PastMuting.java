@@ -36,10 +36,6 @@ public final class PastMuting {
   private static final int MAX_REASONS = 3;
   private static final String AT_THE_TIME = "at the time, it was ";
 
-  /// Muting is reported by cause, and the wait for a first flush is closest to a time interval.
-  static final Skip TOO_SHORT =
-      new Skip(Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait");
-
   private final List<InhibitRule> rules;
   private final MatcherIndex<InhibitRule> byTarget;
   private final MatcherIndex<InhibitRule> bySource;
@@ -111,7 +107,7 @@ public final class PastMuting {
   private Optional<Skip> skip(Alert incident, Route route) {
     Instant at = firstFlush(incident, route);
     if (incident.isResolved(at)) {
-      return Optional.of(TOO_SHORT);
+      return Optional.of(Skip.TOO_SHORT);
     }
     List<Muted> stretches = stretches(incident);
     var reasons = new LinkedHashSet<Skip>();

@@ -127,7 +127,7 @@ public enum Reason {
   TIME_MUTED("muted by a time interval"),
   /// An acknowledgement stops an escalation.
   ACKNOWLEDGED("acknowledged"),
-  /// A fallback or an escalation has not been needed.
+  /// A fallback, an escalation or a second notification of a missed incident has not been needed.
   NOT_NEEDED("not needed"),
   /// The notification waits for its turn.
   QUEUED("queued"),
