@@ -101,8 +101,8 @@
     <greenmail.version>2.1.19</greenmail.version>
     <slack.version>1.61.0</slack.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.53.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <jspecify.version>1.0.1</jspecify.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
