@@ -1,5 +1,6 @@
 package tocsin.config.web;
 
+import java.nio.file.Files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -39,6 +40,10 @@ public final class WebConfigFile {
   private static final Pattern BCRYPT =
       Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{53}");
   private static final int MAX_USERS = 10_000;
+
+  /// The sections that cannot ask for a login. That of TLS can ask for client certificates.
+  private static final Set<String> WITHOUT_LOGIN =
+      Set.of("tls_server_config", "http_server_config", "rate_limit");
 
   private final Path file;
   private final boolean checkFiles;
@@ -80,6 +85,28 @@ public final class WebConfigFile {
   /// @throws BadFileException with one error on each line
   static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings) throws BadFileException {
     return new WebConfigFile(file, true).read((_, _) -> {}, warnings);
+  }
+
+  /// Whether a file that was rejected may be meant to keep strangers out. It may, unless it is
+  /// missing or has only settings that are known to have another purpose.
+  public static boolean mayRestrictAccess(Path file) {
+    var problems = new Problems();
+    try {
+      Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
+      return !problems.isEmpty() || top.filter(WebConfigFile::mayRestrictAccess).isPresent();
+    } catch (BadFileException _) {
+      return !Files.notExists(file);
+    }
+  }
+
+  private static boolean mayRestrictAccess(YamlNode top) {
+    var mistakes = new Problems();
+    Fields fields = Fields.of(top, mistakes);
+    boolean namesClients =
+        fields.fields("tls_server_config").stream()
+            .flatMap(tls -> tls.keys().stream())
+            .anyMatch(key -> key.contains("client") || key.contains("auth"));
+    return namesClients || !mistakes.isEmpty() || !WITHOUT_LOGIN.containsAll(fields.keys());
   }
 
   private static String text(Path file) throws BadFileException {

@@ -18,6 +18,9 @@ public record Caller(String name, List<Grant> grants, Method method) {
   /// The caller when no users are configured.
   static final Caller ANONYMOUS = new Caller("", Role.ADMIN);
 
+  /// The caller while the web configuration asks for a login that is not in force.
+  public static final Caller STRANGER = new Caller("", Role.SENDER);
+
   /// How a caller authenticated.
   public enum Method {
     NONE,

@@ -9,7 +9,10 @@ final class RoleException extends RuntimeException {
 
   RoleException(Caller caller, Role needed) {
     super(
-        "user \"%s\" has the role %s, and this needs the role %s: see %s in the web configuration"
+        caller.equals(Caller.STRANGER)
+            ? "the web configuration seems to ask for a login or for client certificates, but is"
+                + " not in force, so only senders are served: the member's log says what to correct"
+            : "user \"%s\" has the role %s, and this needs the role %s: see %s in the web configuration"
             .formatted(caller.name(), caller.role().word(), needed.word(), setting(caller)));
   }
 

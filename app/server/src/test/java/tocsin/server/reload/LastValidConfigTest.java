@@ -1,5 +1,7 @@
 package tocsin.server.reload;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static tocsin.testkit.Await.eventually;
@@ -73,7 +75,7 @@ class LastValidConfigTest {
         "a.rules|groups: hunter2",
         "tocsin.yml|storages: [{name: s, query: {urls: [\"https://localhost:1\"],"
             + " http_config: {tls_config: {ca_file: absent}}}}]",
-        "web.yml|hunter2: {}"
+        "web.yml|rate_limit: {hunter2: 1}"
       })
   void aMemberStartsDespiteAMistakeAndPagesAboutIt(String file, String mistake) throws Exception {
     site.stop(start(KEEP));
@@ -93,7 +95,7 @@ class LastValidConfigTest {
   @CsvSource({"alertmanager.yml", "web.yml"})
   void byDefaultAStartFromTheCopyIsReportedLikeARefusedReload(String file) throws Exception {
     site.stop(start(DEFAULT));
-    write(file, "hunter2: {}");
+    write(file, "rate_limit: {hunter2: 1}");
 
     Endpoint api = start(DEFAULT);
     api.fire("Down/1");
@@ -152,6 +154,52 @@ class LastValidConfigTest {
 
     Endpoint after = start(KEEP);
     assertThatThrownBy(() -> after.get("/api/v2/alerts")).hasMessageContaining("401");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "bearer_tokens: {a: {token: 0123456789abcdef0123456789abcdef, role: administrator}}",
+        "bearer_token: {a: {token: 0123456789abcdef0123456789abcdef}}",
+        "basic_auth_users: {ann: unhashed}",
+        "basic_auth_users: {ann: [",
+        "basic_auth_users ann",
+        "tls_server_config: {cert_file: a, key_file: b, client_auth_type: Require}",
+        "tls_server_config: {cert_file: a, key_file: b, client_auth_type:"
+            + " RequireAndVerifyClientCert}"
+      })
+  void aFirstLoginWithAMistakeServesOnlySenders(String mistake) throws Exception {
+    Endpoint running = start(DEFAULT);
+    write("web.yml", mistake);
+    assertThatThrownBy(() -> running.get("/api/v2/alerts")).hasMessageContaining("403");
+    site.stop(running);
+
+    Endpoint api = start(DEFAULT);
+
+    for (String path : List.of("/", "/api/v2/alerts", "/api/v2/silences", "/metrics")) {
+      assertThatThrownBy(() -> api.get(path)).as(path).hasMessageContaining("403");
+    }
+    assertThatThrownBy(() -> api.send("POST", "/api/v2/silences", "{}"))
+        .hasMessageContaining("403");
+    assertThat(api.get("/-/ready")).isEqualTo("OK");
+    api.fire("Down/1");
+    eventually(() -> assertThat(site.pages()).containsExactly("Down firing"));
+
+    write("web.yml", "{}");
+    assertThat(api.json("/api/v2/silences")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "http_server_config: {headers: {X-Frame-Options: never}}",
+        "tls_server_config: {cert_file: absent, key_file: absent}"
+      })
+  void aMistakeInAFileWithoutALoginClosesNothing(String mistake) throws Exception {
+    site.stop(start(DEFAULT));
+    write("web.yml", mistake);
+
+    assertThat(start(DEFAULT).json("/api/v2/silences")).isEmpty();
   }
 
   @Test

@@ -30,6 +30,8 @@ final class Authenticator {
   /// This route verifies Twilio's signature itself.
   private static final String TWILIO_ROUTE = "POST /api/tocsin/v1/twilio";
 
+  private static final Set<String> PROBES = Set.of("/-/healthy", "/-/ready");
+
   private final SecurityEnvironment environment;
   private final String externalUrl;
   private final WebConfigMetrics metrics;
@@ -49,22 +51,9 @@ final class Authenticator {
   /// instead of the application's.
   Optional<Reply> intercept(Request request, Response response, WebConfig config)
       throws InterruptedException {
-    if (SLACK_ROUTE.equals(request.getMethod() + " " + path(request))) {
-      return admit(request, new Caller("slack", Role.VIEWER));
-    }
-    if (TWILIO_ROUTE.equals(request.getMethod() + " " + path(request))) {
-      return admit(request, new Caller("twilio", Role.VIEWER));
-    }
-    if (EVENT_ROUTES.contains(request.getMethod() + " " + path(request))) {
-      return admit(request, new Caller("events", Role.VIEWER));
-    }
-    Optional<Caller> byToken =
-        routeTokens.authenticate(
-            request.getMethod(),
-            URIUtil.decodePath(path(request)),
-            () -> PresentedTokens.of(request));
-    if (byToken.isPresent()) {
-      return admit(request, byToken.get());
+    Optional<Caller> ofRoute = callerOfRoute(request);
+    if (ofRoute.isPresent()) {
+      return admit(request, ofRoute.get());
     }
     Optional<OidcLogin> login = config.authentication().oidc().map(this::login);
     if (login.isPresent() && OidcLogin.ROUTES.contains(request.getMethod() + " " + path(request))) {
@@ -92,6 +81,29 @@ final class Authenticator {
                   ? login.get().redirectToLogin(pathAndQuery(request))
                   : challenge(request, response, config));
     };
+  }
+
+  /// Confines a request to what paging needs, while no login can be checked.
+  void admitAsSender(Request request) {
+    if (!PROBES.contains(path(request))) {
+      request.setAttribute(Caller.ATTRIBUTE, callerOfRoute(request).orElse(Caller.STRANGER));
+    }
+  }
+
+  /// The caller of a route that has credentials of its own.
+  private Optional<Caller> callerOfRoute(Request request) {
+    String route = request.getMethod() + " " + path(request);
+    if (SLACK_ROUTE.equals(route)) {
+      return Optional.of(new Caller("slack", Role.VIEWER));
+    }
+    if (TWILIO_ROUTE.equals(route)) {
+      return Optional.of(new Caller("twilio", Role.VIEWER));
+    }
+    if (EVENT_ROUTES.contains(route)) {
+      return Optional.of(new Caller("events", Role.VIEWER));
+    }
+    return routeTokens.authenticate(
+        request.getMethod(), URIUtil.decodePath(path(request)), () -> PresentedTokens.of(request));
   }
 
   void admit(RouteTokens tokens) {

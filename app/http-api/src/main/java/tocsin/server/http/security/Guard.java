@@ -1,5 +1,6 @@
 package tocsin.server.http.security;
 
+import java.util.function.BooleanSupplier;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,6 +22,7 @@ import tocsin.server.http.Connections;
 /// covers every path, including health checks and metrics.
 final class Guard extends Handler.Wrapper {
   private final Supplier<WebConfig> config;
+  private final BooleanSupplier servesOnlySenders;
   private final Predicate<Request> acceptsConnection;
   private final Authenticator authenticator;
   private final WebConfigMetrics metrics;
@@ -29,11 +31,13 @@ final class Guard extends Handler.Wrapper {
   Guard(
       Handler inner,
       Supplier<WebConfig> config,
+      BooleanSupplier servesOnlySenders,
       Predicate<Request> acceptsConnection,
       Authenticator authenticator,
       WebConfigMetrics metrics) {
     super(inner);
     this.config = config;
+    this.servesOnlySenders = servesOnlySenders;
     this.acceptsConnection = acceptsConnection;
     this.authenticator = authenticator;
     this.metrics = metrics;
@@ -60,6 +64,8 @@ final class Guard extends Handler.Wrapper {
         reply.get().send(wrapped, callback);
         return true;
       }
+    } else if (servesOnlySenders.getAsBoolean()) {
+      authenticator.admitAsSender(request);
     }
     return super.handle(request, wrapped, callback);
   }

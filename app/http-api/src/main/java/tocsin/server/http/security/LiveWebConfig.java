@@ -28,7 +28,8 @@ import tocsin.server.http.WebSecurity;
 /// users and certificates change without a restart.
 ///
 /// If a file becomes invalid, the previous configuration stays active. Upstream responds with 500
-/// instead, which would stop incoming alerts.
+/// instead, which would stop incoming alerts. Access control still fails closed: if the previous
+/// configuration lets everybody in, and the file may be meant to end that, only senders are served.
 public final class LiveWebConfig implements WebSecurity {
   private static final Logger LOG = LoggerFactory.getLogger(LiveWebConfig.class);
 
@@ -48,7 +49,13 @@ public final class LiveWebConfig implements WebSecurity {
 
   /// @param fileVersion that of the last attempt to read
   /// @param content the file from which `config` was read
-  private record Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {}
+  /// @param asksToRestrict whether that attempt found a file that may be meant to keep strangers out
+  private record Snapshot(
+      String fileVersion, WebConfig config, FileSnapshot content, boolean asksToRestrict) {
+    Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {
+      this(fileVersion, config, content, config.restrictsAccess());
+    }
+  }
 
   /// A file that a start has been found to accept.
   private record Startable(FileSnapshot content, List<String> warnings) {}
@@ -114,8 +121,9 @@ public final class LiveWebConfig implements WebSecurity {
       }
       return config;
     } catch (BadFileException e) {
+      boolean asksToRestrict = WebConfigFile.mayRestrictAccess(file);
       snapshot.compareAndSet(
-          previous, new Snapshot(fileVersion, previous.config(), previous.content()));
+          previous, new Snapshot(fileVersion, previous.config(), previous.content(), asksToRestrict));
       reportError(fileError, String.valueOf(e.getMessage()));
       return previous.config();
     }
@@ -233,7 +241,15 @@ public final class LiveWebConfig implements WebSecurity {
 
   @Override
   public boolean restrictsAccess() {
-    return inEffect(config()).restrictsAccess();
+    return inEffect(config()).restrictsAccess() || servesOnlySenders();
+  }
+
+  /// Whether the file asks for a login or for client certificates, and neither is in force.
+  private boolean servesOnlySenders() {
+    Snapshot current = snapshot.get();
+    return current.asksToRestrict()
+        && !current.config().requiresAuthentication()
+        && !inEffect(current.config()).restrictsAccess();
   }
 
   @Override
@@ -267,6 +283,7 @@ public final class LiveWebConfig implements WebSecurity {
     return new Guard(
         authenticator.refusingWrongTokens(inner),
         this::config,
+        this::servesOnlySenders,
         request -> tls.isEmpty() || refreshed(tls.get()).accepts(request),
         authenticator,
         metrics);

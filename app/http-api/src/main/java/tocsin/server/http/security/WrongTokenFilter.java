@@ -26,7 +26,8 @@ final class WrongTokenFilter extends Handler.Wrapper {
   @Override
   public boolean handle(Request request, Response response, Callback callback) throws Exception {
     String path = RoutePrefix.pathBelow(prefix, request);
-    if (request.getAttribute(Caller.ATTRIBUTE) == null
+    Object caller = request.getAttribute(Caller.ATTRIBUTE);
+    if ((caller == null || caller.equals(Caller.STRANGER))
         && !path.isEmpty()
         && tokens
             .get()
