@@ -3,19 +3,20 @@ package tocsin.inhibit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tocsin.alert.Alert;
 import tocsin.inhibit.ChoiceSchema.Choice;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.replica.ReplicatedMap;
 
 /// Chooses the alert of a [Cycle] that is sent. It reads only replicated state, so members agree. A
-/// flush records the choice, and the alert then stays chosen while it fires, whatever joins its
-/// cycle or silences it. Confined to the loop of its map.
+/// flush records the choice, and the alert then stays chosen while it fires, even under a silence.
+/// Only an urgent alert replaces one that is not urgent. Confined to the loop of its map.
 public final class CycleChoices {
   /// How long a choice outlasts its last renewal. Late samples are judged by it too.
   private static final Duration RETENTION = Duration.ofDays(8);
@@ -24,6 +25,7 @@ public final class CycleChoices {
 
   private final ReplicatedMap<Fingerprint, Choice> map;
   private final InstantSource clock;
+  private final Predicate<Labels> isDiscarded;
 
   /// What the choice of an alert would achieve.
   public enum Prospect {
@@ -31,7 +33,7 @@ public final class CycleChoices {
     NOTIFIED,
     /// It would be sent.
     DELIVERABLE,
-    /// It is silenced, or its routes are muted or discard it.
+    /// It is silenced, or its routes are muted.
     UNDELIVERABLE
   }
 
@@ -44,21 +46,32 @@ public final class CycleChoices {
   }
 
   /// Uses the choices that a map has recovered.
-  public CycleChoices(ReplicatedMap<Fingerprint, Choice> map, InstantSource clock) {
+  ///
+  /// @param isDiscarded whether all routes of an alert lead to receivers that discard it
+  public CycleChoices(
+      ReplicatedMap<Fingerprint, Choice> map, InstantSource clock, Predicate<Labels> isDiscarded) {
+    this.isDiscarded = isDiscarded;
     this.map = map;
     this.clock = clock;
   }
 
-  /// Returns the alert that was chosen before. Otherwise it is the most severe one that reaches a
-  /// receiver; among equals, one that needs no further page, and then the oldest.
+  /// Whether an alert is a marker, by its severity or its routes; see [Cycle].
+  public boolean isMarker(Labels alert) {
+    return Cycle.hasMarkerSeverity(alert) || isDiscarded.test(alert);
+  }
+
+  /// Returns the most severe alert that reaches a receiver; among equals, one that needs no further
+  /// page, and then the oldest. An alert that was chosen before is returned instead, unless that
+  /// one supersedes it.
   public Alert choose(List<Alert> candidates, Function<Alert, Prospect> prospects) {
     Optional<Alert> earlier = candidates.stream().filter(this::wasChosen).min(Cycle.ORDER);
-    if (earlier.isPresent()) {
-      return earlier.get();
-    }
-    List<Candidate> all =
-        candidates.stream().map(each -> new Candidate(each, prospects.apply(each))).toList();
-    return Collections.min(all, Candidate.ORDER).alert();
+    return candidates.stream()
+        .filter(each -> earlier.isEmpty() || Cycle.supersedes(each, earlier.get()))
+        .map(each -> new Candidate(each, prospects.apply(each)))
+        .filter(each -> earlier.isEmpty() || each.prospect != Prospect.UNDELIVERABLE)
+        .min(Candidate.ORDER)
+        .map(Candidate::alert)
+        .orElseGet(earlier::orElseThrow);
   }
 
   /// Whether this occurrence of an alert is on record.

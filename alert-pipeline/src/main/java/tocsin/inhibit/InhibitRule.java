@@ -65,8 +65,8 @@ public record InhibitRule(
   }
 
   /// Whether the rule names no cause, and so only hides its targets, as kube-prometheus does with
-  /// `InfoInhibitor`. Such a rule closes no [Cycle], and its targets are never chosen. A matcher on
-  /// both sides only confines it, as to a namespace.
+  /// `InfoInhibitor`. Its targets are markers, which no [Cycle] includes. A matcher on both sides
+  /// only confines it, as to a namespace.
   public boolean hides() {
     return equal.isEmpty()
         && target.containsAll(source)

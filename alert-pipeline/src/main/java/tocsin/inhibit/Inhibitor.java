@@ -40,6 +40,7 @@ public final class Inhibitor {
   private final MatcherIndex<RuleSources> bySource;
   private final MatcherIndex<RuleSources> byTarget;
   private final Predicate<Alert> exempt;
+  private final Predicate<Labels> isMarker;
   private final Function<List<Alert>, Alert> choice;
   private final FingerprintMap<Roles> roles = new FingerprintMap<>();
   private final Map<Roles, Roles> equalRoles = new HashMap<>();
@@ -154,14 +155,23 @@ public final class Inhibitor {
 
   /// Creates an inhibitor without alerts. Rules are in file order.
   public Inhibitor(List<InhibitRule> rules) {
-    this(rules, _ -> false, candidates -> Collections.min(candidates, Cycle.ORDER));
+    this(
+        rules,
+        _ -> false,
+        Cycle::hasMarkerSeverity,
+        candidates -> Collections.min(candidates, Cycle.ORDER));
   }
 
   /// Creates an inhibitor whose sources inhibit nothing while they are `exempt`.
   ///
+  /// @param isMarker tests for the alerts that no [Cycle] includes
   /// @param choice picks the alert of a cycle that is sent
   public Inhibitor(
-      List<InhibitRule> rules, Predicate<Alert> exempt, Function<List<Alert>, Alert> choice) {
+      List<InhibitRule> rules,
+      Predicate<Alert> exempt,
+      Predicate<Labels> isMarker,
+      Function<List<Alert>, Alert> choice) {
+    this.isMarker = isMarker;
     this.exempt = exempt;
     this.choice = choice;
     var withSources = new ArrayList<RuleSources>(rules.size());
@@ -262,23 +272,21 @@ public final class Inhibitor {
   }
 
   private Optional<Cycle> withChoice(List<Alert> members) {
-    List<Alert> candidates = members.stream().filter(each -> !isHidden(each)).toList();
-    return candidates.isEmpty()
+    return members.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Cycle(members, choice.apply(candidates)));
+        : Optional.of(new Cycle(members, choice.apply(members)));
   }
 
-  private boolean isHidden(Alert alert) {
-    return roles(alert.labels()).target().stream().anyMatch(rule -> rule.hides);
-  }
-
+  /// A marker has none, so that a search ends at it.
   private List<CycleSearch.Sources> inhibitors(Labels target, Instant now) {
+    List<RuleSources> targeting = roles(target).target();
+    if (targeting.stream().anyMatch(rule -> rule.hides) || isMarker.test(target)) {
+      return List.of();
+    }
     var all = new ArrayList<CycleSearch.Sources>();
-    for (RuleSources rule : roles(target).target()) {
-      if (!rule.hides) {
-        Iterable<Alert> firing = () -> sources(rule, target, now).iterator();
-        all.add(new CycleSearch.Sources(List.of(rule, rule.rule.kindOf(target)), firing));
-      }
+    for (RuleSources rule : targeting) {
+      Iterable<Alert> firing = () -> sources(rule, target, now).iterator();
+      all.add(new CycleSearch.Sources(List.of(rule, rule.rule.kindOf(target)), firing));
     }
     return all;
   }

@@ -171,7 +171,7 @@ public final class AlertPipeline {
     pages = new PagesByHand(this, acks, loop, dependencies.ids());
     receipts = new Receipts(maps.receipts(), loop, recorder, registry);
     readiness = new SenderReadiness(dependencies.peers(), maps.shifts(), loop, config.route());
-    choices = new CycleChoices(maps.choices(), loop::now);
+    choices = new CycleChoices(maps.choices(), loop::now, this::isDiscarded);
     late =
         new LateAlerts(
             loop,
@@ -374,6 +374,10 @@ public final class AlertPipeline {
     return inhibitor.isSource(alert);
   }
 
+  private boolean isDiscarded(Labels alert) {
+    return mutes.isDiscarded(alert);
+  }
+
   /// Records the choice of an alert's cycle, and fills the caches that its flush will read.
   private void prepareMuting(Alert alert) {
     inhibitor
@@ -462,7 +466,10 @@ public final class AlertPipeline {
   private Inhibitor inhibitor(PipelineConfig from) {
     var made =
         new Inhibitor(
-            from.inhibitRules(), late::isHeld, cycle -> choices.choose(cycle, mutes::prospect));
+            from.inhibitRules(),
+            late::isHeld,
+            choices::isMarker,
+            cycle -> choices.choose(cycle, mutes::prospect));
     Instant now = loop.now();
     alerts.forEach(alert -> made.observe(late.asSource(alert), now));
     late.waiting().forEach(alert -> observeSource(made, alert));

@@ -35,6 +35,12 @@ record CurrentMutes(
     return current.get().calendar().mutedBy(route, at).isEmpty();
   }
 
+  /// Whether all routes of an alert lead to receivers that discard it.
+  boolean isDiscarded(Labels alert) {
+    return current.get().config().route().match(alert).stream()
+        .allMatch(route -> reach.get().discards(route.receiver()));
+  }
+
   /// What would become of an alert if nothing inhibited it.
   Prospect prospect(Alert alert) {
     boolean hasOpenRoute = false;

@@ -59,6 +59,17 @@ final class CycleTest {
     assertThat(unmuted(inhibitor, alerts)).isEmpty();
   }
 
+  @Test
+  void noCycleLiftsAMarker() {
+    var inhibitor =
+        new Inhibitor(List.of(rule("Maintenance", "", "host"), rule("Down", "", "host")));
+    Alert marker = alert(9, "alertname", "Maintenance", "severity", "Info", "host", "a");
+    Alert planned = alert(5, "alertname", "Down", "severity", "critical", "host", "a");
+    Alert other = alert(5, "alertname", "Down", "severity", "critical", "host", "b");
+
+    assertThat(unmuted(inhibitor, List.of(marker, planned, other))).containsExactly(other);
+  }
+
   /// The reference is the transitive closure of all pairs. Large cases reuse their searches.
   @Test
   void randomRulesOfTeamsLeaveOneAlertOfEachRoot() {
@@ -133,6 +144,7 @@ final class CycleTest {
         new Inhibitor(
             List.of(rule("Power", ""), rule("Uplink", "")),
             _ -> asked.incrementAndGet() < 0,
+            Cycle::hasMarkerSeverity,
             cycle -> Collections.min(cycle, Cycle.ORDER));
     List<Alert> alerts =
         IntStream.range(0, 10_000)

@@ -89,6 +89,7 @@ final class InhibitorTest {
         new Inhibitor(
             List.of(rule),
             source -> asked.incrementAndGet() > 0 && source.labels().has("n"),
+            _ -> false,
             List::getFirst);
     Consumer<Labels> fire =
         labels ->

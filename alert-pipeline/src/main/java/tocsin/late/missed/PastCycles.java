@@ -111,14 +111,15 @@ record PastCycles(
     Optional<Alert> older =
         candidates.stream().filter(each -> firesAt(each, before)).min(Cycle.ORDER);
     List<Alert> then = older.map(each -> candidates(each.labels(), before)).orElse(List.of());
-    return !then.isEmpty() && candidates.contains(choose(then, before));
+    if (then.isEmpty()) {
+      return false;
+    }
+    Alert earlier = choose(then, before);
+    return candidates.contains(earlier) && !Cycle.supersedes(incident, earlier);
   }
 
   private List<Alert> candidates(Labels start, Instant at) {
-    return new CycleSearch(target -> inhibitorsAt(target, at), _ -> false)
-        .from(start).stream()
-            .filter(each -> rules.apply(each.labels()).noneMatch(InhibitRule::hides))
-            .toList();
+    return new CycleSearch(target -> inhibitorsAt(target, at), _ -> false).from(start);
   }
 
   private Alert choose(List<Alert> candidates, Instant at) {
@@ -140,8 +141,10 @@ record PastCycles(
     return all;
   }
 
+  /// A marker has none, so that a search ends at it.
   private Stream<InhibitRule> edges(Labels target) {
-    return rules.apply(target).filter(rule -> !rule.hides());
+    boolean isMarker = rules.apply(target).anyMatch(InhibitRule::hides) || choices.isMarker(target);
+    return isMarker ? Stream.empty() : rules.apply(target);
   }
 
   private static Object id(InhibitRule rule, Labels target) {
