@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tocsin.alert.Announcements;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.problem.Problem;
@@ -144,7 +145,7 @@ public final class ScheduleNotices {
       return;
     }
     if (before.isPresent() && schedule.reporting().changes()) {
-      Labels labels = labels(schedule, "TocsinOnCallChanged", "info");
+      Labels labels = labels(schedule, Announcements.ON_CALL_CHANGED, "info");
       Labels annotations =
           Labels.of(
               Map.of(

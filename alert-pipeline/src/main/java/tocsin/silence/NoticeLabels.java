@@ -3,6 +3,7 @@ package tocsin.silence;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import tocsin.alert.Announcements;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
@@ -10,8 +11,8 @@ import tocsin.labels.Matcher;
 /// The labels that identify an alert about a silence.
 
 public final class NoticeLabels {
-  static final String CREATED = "TocsinSilenceCreated";
-  static final String EXPIRING = "TocsinSilenceExpiring";
+  static final String CREATED = Announcements.SILENCE_CREATED;
+  static final String EXPIRING = Announcements.SILENCE_EXPIRING;
   private static final String SILENCE_ID = "silence_id";
   private static final String CREATED_BY = "created_by";
 

@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import tocsin.alert.Announcements;
+import tocsin.alert.DirectAlerts;
 import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
@@ -286,7 +288,8 @@ record Pushover(
     Notification notification = request.notification();
     return notification.alerts().stream()
         .filter(alert -> !alert.isResolved(notification.now()))
-        .anyMatch(alert -> request.urgency(alert).wakes());
+        .anyMatch(
+            alert -> request.urgency(alert).wakes() && !Announcements.include(alert.labels()));
   }
 
   private String priority(SendRequest request, Renderer render) {
@@ -295,10 +298,14 @@ record Pushover(
       return "0";
     }
     String priority = render.text(texts.priority()).strip();
+    // No route chose this receiver for a handoff, so the template was not written for one.
+    if (priority.equals("2") && DirectAlerts.isHandoff(request.notification().groupKey())) {
+      return "0";
+    }
     if (priority.matches("(-?[012])?")) {
       return priority;
     }
     render.report(Cause.INVALID_CONTENT, "priority must be -2 to 2, found " + priority);
-    return render.fallback(texts.priority());
+    return wakes(request) ? render.fallback(texts.priority()) : "0";
   }
 }

@@ -179,6 +179,41 @@ final class PushoverTest {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "TocsinHandoff,,0",
+    "TocsinHandoff,2,0",
+    "TocsinHandoff,-1,-1",
+    "TocsinOnCallChanged,,0",
+    "TocsinOnCallChanged,2,2",
+    "TocsinSilenceExpiring,,0",
+    "TocsinPage,,2"
+  })
+  void aMessageThatAsksForNoAnswerDoesNotRing(String name, String configured, int priority)
+      throws Exception {
+    try (var sink = new Sink(Sink.json(200, "{}"))) {
+      var notifier =
+          Fixtures.read(
+              new PushoverKind(),
+              Fixtures.withTemplates(),
+              "{api_url: '%s', user_key: u, token: t, %s}"
+                  .formatted(sink.url(), configured == null ? "" : "priority: " + configured));
+      var about =
+          new Notification(
+              "{}/{alertname=\"%s\",tocsin_receiver=\"ana\"}:{}".formatted(name),
+              "ana",
+              Labels.EMPTY,
+              Labels.EMPTY,
+              List.of(Fixtures.firing("a").labelled(Labels.of("alertname", name))),
+              "",
+              Fixtures.NOW,
+              Map.of(),
+              "k");
+      notifier.send(new SendRequest(about, SendContext.FIRST, List.of(), Map.of()));
+      assertThat(sink.request().target()).contains("&priority=" + priority + "&");
+    }
+  }
+
   @Test
   void aUserWithoutDevicesIsNotReached() throws InterruptedException {
     try (var sink =
