@@ -295,7 +295,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         }
         store.persistFailure(key, failure, state.retry());
       }
-      case Effect.ClearEntry _ -> store.clearEntry(key, id -> pending.latest(id) != null);
+      case Effect.ClearEntry _ -> pending.clearEntry(plan, integration);
       case Effect.Skip(var skip) -> pending.skipped(skip, integration);
       case Effect.StartFallback _ -> startFallback();
       case Effect.Complete(boolean done) ->

@@ -3,6 +3,7 @@ package tocsin.notify;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -25,7 +26,6 @@ import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.Selection;
-import tocsin.notify.plan.SkipReason;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
 import tocsin.replica.Stamp;
@@ -129,7 +129,7 @@ record DeliveryStore(
   /// Records notified alerts that resolved without a notification, so that their next occurrence
   /// counts as new. Members write in rank order, unless the entry has changed by then.
   ///
-  /// @param unsentEnds those whose resolution the integration does not want
+  /// @param unsentEnds those whose resolution the integration does not need
   void recordSkip(
       LogKey key, Plan.Skip plan, Set<Fingerprint> unsentEnds, Duration repeatInterval) {
     if (leases.isLastHolder(key)) {
@@ -139,10 +139,6 @@ record DeliveryStore(
     Selection selection = plan.selection();
     var ended = new HashSet<>(selection.omitted().mutedResolved());
     ended.addAll(unsentEnds);
-    if (plan.reason() instanceof SkipReason.IncidentStillFiring) {
-      ended.addAll(selection.resolved());
-      ended.retainAll(snapshot(key).open());
-    }
     if (ended.isEmpty()) {
       return;
     }
@@ -187,17 +183,24 @@ record DeliveryStore(
 
   /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.
   private Outbox.Contents contents(LogKey key, Selection selection) {
-    Set<Fingerprint> open = snapshot(key).open();
     var copies = new ArrayList<>(selection.late());
-    selection.alerts().stream()
-        .filter(alert -> alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
-        .forEach(copies::add);
+    copies.addAll(awaitedResolutions(key, selection));
     return new Outbox.Contents(selection.firing(), selection.resolved(), copies);
+  }
+
+  /// The resolved alerts of a selection that the receiver has as firing.
+  List<Alert> awaitedResolutions(LogKey key, Selection selection) {
+    Set<Fingerprint> open = snapshot(key).open();
+    return selection.alerts().stream()
+        .filter(alert -> alert.isResolved(selection.at()) && open.contains(alert.fingerprint()))
+        .toList();
   }
 
   /// Closes the outbox entry, unless it names alerts that are still on their way to this member, or
   /// is a mail that a peer retries.
-  void clearEntry(LogKey key, Predicate<Fingerprint> isKnown) {
+  ///
+  /// @param waiting resolved alerts that a later notification must include
+  void clearEntry(LogKey key, Predicate<Fingerprint> isKnown, List<Alert> waiting) {
     if (deferred.isWaiting(key) && deferred.own(key).isEmpty()) {
       return;
     }
@@ -207,6 +210,7 @@ record DeliveryStore(
             entry.firing().stream().allMatch(isKnown)
                 || entry.lastAt().plus(alertRetention).isBefore(loop.now()))
         .ifPresent(_ -> outbox.settle(key));
+    outbox.keepForLater(key, waiting);
   }
 
   private boolean isKnown(Fingerprint alert) {

@@ -26,6 +26,7 @@ import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
+import tocsin.notify.plan.SkipReason;
 import tocsin.outbox.OutboxEntry;
 import tocsin.receipt.Urgency;
 
@@ -208,7 +209,22 @@ final class PendingNotification {
       }
       ended.retainAll(store.snapshot(key).open());
     }
+    if (integration.closesIncidents() && plan.reason() instanceof SkipReason.IncidentStillFiring) {
+      store.awaitedResolutions(key, selection).forEach(alert -> ended.add(alert.fingerprint()));
+    }
     store.recordSkip(key, plan, ended, repeatInterval());
+  }
+
+  /// Closes the outbox entry after the last plan. An integration that closes no incident needs the
+  /// resolution of each alert, also one that waits for longer than the alert store keeps it.
+  void clearEntry(Plan last, Integration integration) {
+    boolean waits =
+        !integration.closesIncidents()
+            && last instanceof Plan.Skip(var _, SkipReason.IncidentStillFiring _);
+    store.clearEntry(
+        key,
+        id -> latest(id) != null,
+        waits ? store.awaitedResolutions(key, last.selection()) : List.of());
   }
 
   /// The resolved alerts of the latest plan, if it has nothing else that is new or due.

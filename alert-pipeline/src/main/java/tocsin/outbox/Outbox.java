@@ -1,6 +1,7 @@
 package tocsin.outbox;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,6 +23,9 @@ import tocsin.replica.ReplicatedMap;
 public final class Outbox {
   /// The limit on dead letters. The oldest are evicted and counted.
   private static final int MAX_DEAD = 10_000;
+
+  /// How often the alerts of [#keepForLater] are written again, so that they do not expire.
+  private static final Duration RENEW_INTERVAL = Duration.ofDays(1);
 
   private final ReplicatedMap<LogKey, OutboxEntry> map;
   private final EventLoop loop;
@@ -133,6 +137,23 @@ public final class Outbox {
   /// Closes an entry that has nothing left to send.
   public void settle(LogKey key) {
     close(key, State.SETTLED);
+  }
+
+  /// Sets the resolved alerts that a key without an open entry keeps for its next notification.
+  public void keepForLater(LogKey key, List<Alert> ends) {
+    boolean isCurrent =
+        of(key)
+            .filter(entry -> entry.state() == State.SETTLED)
+            .map(entry ->
+                entry.has(Set.of(), Set.of(), ends)
+                    && (ends.isEmpty() || entry.lastAt().plus(RENEW_INTERVAL).isAfter(loop.now())))
+            .orElse(ends.isEmpty());
+    if (!isCurrent && open(key).isEmpty()) {
+      write(
+          key,
+          new Failure(State.SETTLED, loop.now(), 0, "", ""),
+          new Contents(Set.of(), Set.of(), ends));
+    }
   }
 
   /// Discards an entry, and returns whether there was one.

@@ -52,7 +52,7 @@ public record OutboxEntry(
     ASKED,
     /// It was rejected or missed its deadline.
     DEAD,
-    /// It was delivered, or nothing is left to send.
+    /// It was delivered, or nothing is left to send now.
     SETTLED,
     /// An operator discarded it.
     DROPPED;

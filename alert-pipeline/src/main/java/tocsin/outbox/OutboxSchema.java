@@ -49,7 +49,7 @@ public final class OutboxSchema implements MapSchema<LogKey, OutboxEntry> {
 
   @Override
   public Instant expiresAt(LogKey key, OutboxEntry entry) {
-    boolean settled = entry.state() == State.SETTLED;
+    boolean settled = entry.state() == State.SETTLED && entry.ends().isEmpty();
     return entry.lastAt().plus(settled ? KEEP_SETTLED : KEEP_OPEN);
   }
 

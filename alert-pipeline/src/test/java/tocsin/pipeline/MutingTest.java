@@ -9,10 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
 import tocsin.inhibit.InhibitRule;
 import tocsin.labels.Matcher;
+import tocsin.notify.Receiver;
 import tocsin.notify.plan.MuteAction;
 import tocsin.outbox.DeliveryPolicies;
 import tocsin.outbox.DeliveryPolicy;
@@ -206,7 +208,7 @@ final class MutingTest {
     Member a = world.start("a", config);
     Member b = world.start("b", config);
     Alert power = firing("Power", "warning");
-    Alert uplink = firing("Uplink", "info");
+    Alert uplink = firing("Uplink", "ticket");
     a.post(power, uplink, firing("Shop", "critical"));
     world.advance(60);
     assertThat(b.pipeline.explain(power.fingerprint(), List.of()).orElseThrow().verdict())
@@ -216,7 +218,7 @@ final class MutingTest {
         .endsWith("from which Power was chosen");
 
     silence(a, "Power", 600);
-    Alert worse = firing("Uplink", "critical");
+    Alert worse = firing("Uplink", "p2");
     a.post(worse);
     world.advance(60);
     a.kill();
@@ -248,9 +250,9 @@ final class MutingTest {
   @Test
   void anAlertWithoutAStartStaysChosenWhenItIsRefreshed() {
     Member a = world.start("a", config(Duration.ofMinutes(5)));
-    a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "info"));
+    a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "ticket"));
     world.advance(60);
-    a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "critical"));
+    a.post(withoutStart("Power", "warning"), withoutStart("Uplink", "p2"));
     world.advance(900);
     assertThat(world.delivered()).containsExactly("pager, first notification: +Power");
   }
@@ -301,14 +303,129 @@ final class MutingTest {
         a.pipeline.putMissed(
             List.of(
                 past("Power", "warning", 100),
-                past("Uplink", "info", 105),
-                past("Uplink", "critical", lastStart),
+                past("Uplink", "ticket", 105),
+                past("Uplink", "p2", lastStart),
                 past("Shop", "critical", 100)));
     world.advance(900);
     String chosen = lastStart < 130 ? "Uplink" : "Power";
     assertThat(world.delivered())
         .containsExactly(
             "pager, first notification: +" + chosen, "pager, all alerts resolved: -" + chosen);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"critical,false,2", "critical,true,1", "p2,false,1"})
+  void anUrgentAlertThatJoinsTheCycleOfAWarningIsSentToo(
+      String severity, boolean isSilenced, int pages) {
+    Member a = world.start("a", config(Duration.ofMinutes(5)));
+    a.post(firing("Power", "warning"), firing("Uplink", "ticket"));
+    world.advance(60);
+    if (isSilenced) {
+      silence(a, "Uplink", 600);
+    }
+    a.post(firing("Uplink", severity));
+    world.advance(3600);
+    assertThat(world.delivered())
+        .isEqualTo(
+            List.of("pager, first notification: +Power", "pager, first notification: +Uplink")
+                .subList(0, pages));
+  }
+
+  @Test
+  void anUrgentAlertThatJoinedTheCycleOfAWarningInABacklogIsSentToo() {
+    Member a = world.start("a", config(Duration.ofMinutes(5)));
+    world.advance(1000);
+    var _ =
+        a.pipeline.putMissed(
+            List.of(
+                past("Power", "warning", 100),
+                past("Uplink", "ticket", 105),
+                past("Uplink", "critical", 300)));
+    world.advance(900);
+    assertThat(world.delivered())
+        .contains("pager, first notification: +Power", "pager, first notification: +Uplink");
+  }
+
+  /// The routes discard the marker, or its severity says what it is.
+  @ParameterizedTest
+  @CsvSource({
+    "warning,true,false",
+    "critical,true,false",
+    "none,false,false",
+    "warning,true,true",
+    "info,false,true"
+  })
+  void noCycleLiftsAMarker(String severity, boolean isDiscarded, boolean isBacklog) {
+    var discarding =
+        new RouteSpec(
+            Optional.of("chat"),
+            List.of(Matcher.equal("alertname", isDiscarded ? "Power" : "Other")),
+            false,
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            List.of(),
+            List.of(),
+            Map.of(),
+            List.of());
+    PipelineConfig config =
+        world.config(
+            World.groupedByName(Optional.empty(), Optional.empty(), Optional.empty(), discarding),
+            POWER,
+            UPLINK);
+    var receivers = List.of(config.receivers().getFirst(), new Receiver("chat", List.of()));
+    Member a = world.start("a", config.withReceivers(receivers));
+    world.advance(1000);
+    if (isBacklog) {
+      var _ =
+          a.pipeline.putMissed(
+              List.of(past("Power", severity, 100), past("Uplink", "critical", 105)));
+    } else {
+      a.post(firing("Power", severity), firing("Uplink", "critical"));
+    }
+    world.advance(900);
+    assertThat(world.delivered()).isEmpty();
+  }
+
+  /// The alert store forgets a resolved alert after three hours, and the outbox after two weeks.
+  @ParameterizedTest
+  @ValueSource(ints = {1, 5, 16 * 24})
+  void aMutedResolutionWaitsWhileANotifiedAlertOfItsGroupFires(int hours) {
+    PipelineConfig config = config(Duration.ofMinutes(5));
+    Member a = world.start("a", config);
+    Alert first = world.firingForADay("Disk", "1");
+    Alert second =
+        world.firingForADay("Disk", "2").endingAt(world.start.plus(DAY.multipliedBy(20)));
+    a.post(first, second);
+    world.advance(60);
+    a.silence(DAY.multipliedBy(20), Matcher.equal("alertname", "Disk"));
+    a.post(ended(first));
+    world.advance(3600 * hours);
+    a.kill();
+    a = world.start("a", config);
+    world.advance(600);
+    assertThat(world.delivered()).containsExactly("pager, first notification: +1 +2");
+
+    a.post(ended(second));
+    world.advance(900);
+    assertThat(world.delivered().stream().skip(1))
+        .containsExactly("pager, all alerts resolved: -1 -2");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,2", "2,1"})
+  void aResolutionThatWaitedIsSentOnceNoNotifiedAlertIsMuted(String sooner, String later) {
+    Member a = world.start("a", config(Duration.ofMinutes(5)));
+    Alert first = world.firingForADay("Disk", "1");
+    a.post(first, world.firingForADay("Disk", "2"));
+    world.advance(60);
+    a.silence(Duration.ofMinutes(20), Matcher.equal("instance", sooner));
+    a.silence(Duration.ofMinutes(60), Matcher.equal("instance", later));
+    a.post(ended(first));
+    world.advance(7200);
+    assertThat(world.delivered())
+        .containsExactly("pager, first notification: +1 +2", "pager, some alerts resolved: -1 +2");
   }
 
   private Alert past(String name, String severity, int start) {

@@ -35,9 +35,12 @@ public final class Planner {
     if (dropped.isPresent()) {
       return new Plan.Skip(selection, new SkipReason.Dropped(dropped.get()));
     }
-    // A pager has one incident for the group, which must stay open while a muted alert fires.
+    // A message without firing alerts says that the group is resolved, which is untrue while a
+    // muted one fires. It waits, unless Alertmanager sends it too and it closes no incident.
     Set<Fingerprint> keepOpen = selection.omitted().keepOpen();
-    if (input.closesIncidents() && selection.firing().isEmpty() && !keepOpen.isEmpty()) {
+    if (selection.firing().isEmpty()
+        && !keepOpen.isEmpty()
+        && (input.closesIncidents() || !hasUnmutedAlert(input))) {
       return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
     }
     var log =
@@ -54,5 +57,10 @@ public final class Planner {
       }
     }
     return new Plan.Send(selection, reason.get());
+  }
+
+  private static boolean hasUnmutedAlert(PlanInput input) {
+    return input.flushed().stream()
+        .anyMatch(alert -> input.eligibility().apply(alert) instanceof Eligibility.Flushed);
   }
 }

@@ -26,7 +26,7 @@ public sealed interface SkipReason {
   /// An operator dropped the notification from the outbox.
   record Dropped(Instant at) implements SkipReason {}
 
-  /// A resolved notification would close an incident whose muted or rerouted alerts still fire.
+  /// A resolved notification would end a group whose muted or rerouted alerts still fire.
   record IncidentStillFiring(Set<Fingerprint> firing) implements SkipReason {}
 
   /// A reload removed the integration.

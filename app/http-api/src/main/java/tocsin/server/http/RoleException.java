@@ -13,7 +13,7 @@ final class RoleException extends RuntimeException {
             ? "the web configuration seems to ask for a login or for client certificates, but is"
                 + " not in force, so only senders are served: the member's log says what to correct"
             : "user \"%s\" has the role %s, and this needs the role %s: see %s in the web configuration"
-            .formatted(caller.name(), caller.role().word(), needed.word(), setting(caller)));
+                .formatted(caller.name(), caller.role().word(), needed.word(), setting(caller)));
   }
 
   /// The caller has the role, but in too narrow a scope.

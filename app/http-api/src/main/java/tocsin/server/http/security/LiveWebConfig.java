@@ -49,7 +49,8 @@ public final class LiveWebConfig implements WebSecurity {
 
   /// @param fileVersion that of the last attempt to read
   /// @param content the file from which `config` was read
-  /// @param asksToRestrict whether that attempt found a file that may be meant to keep strangers out
+  /// @param asksToRestrict whether that attempt found a file that may be meant to keep strangers
+  ///   out
   private record Snapshot(
       String fileVersion, WebConfig config, FileSnapshot content, boolean asksToRestrict) {
     Snapshot(String fileVersion, WebConfig config, FileSnapshot content) {
@@ -123,7 +124,8 @@ public final class LiveWebConfig implements WebSecurity {
     } catch (BadFileException e) {
       boolean asksToRestrict = WebConfigFile.mayRestrictAccess(file);
       snapshot.compareAndSet(
-          previous, new Snapshot(fileVersion, previous.config(), previous.content(), asksToRestrict));
+          previous,
+          new Snapshot(fileVersion, previous.config(), previous.content(), asksToRestrict));
       reportError(fileError, String.valueOf(e.getMessage()));
       return previous.config();
     }
