@@ -276,11 +276,22 @@ public final class HttpSender {
     if (location.isEmpty()) {
       return response;
     }
-    if (policy.fetchesResultPage() && LoginPages.isLogin(hop.request().url(), location.get())) {
+    URI from = hop.request().url();
+    boolean movesRequest = response.status() != FOUND && response.status() != SEE_OTHER;
+    if (policy.fetchesResultPage() && LoginPages.isLogin(from, location.get(), movesRequest)) {
       throw loginRequired();
     }
-    Hop next = hop.to(location.get());
-    if (hop.request().method().equals("GET")) {
+    Exchange.Raw last = redirected(hop.to(location.get()), response, policy);
+    if (policy.fetchesResultPage() && LoginPages.isLogin(from, location.get(), last)) {
+      throw loginRequired();
+    }
+    return last;
+  }
+
+  /// Sends the request that a redirect asks for.
+  private Exchange.Raw redirected(Hop next, Exchange.Raw response, Policy policy)
+      throws IOException, InterruptedException {
+    if (next.request().method().equals("GET")) {
       return follow(next, policy);
     }
     if (response.status() == SEE_OTHER) {

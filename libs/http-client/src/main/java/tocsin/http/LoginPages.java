@@ -8,15 +8,43 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.util.UrlEncoded;
 
 /// Recognizes a proxy that wants a person to log in. Its page has a 2xx status, although the
 /// request has reached no receiver.
+///
+/// A receiver may redirect to a result page too, and link back to itself. So a weak sign in a
+/// redirect counts only together with another one, or with the page that follows.
 final class LoginPages {
-  private static final Pattern PASSWORD_FIELD =
-      Pattern.compile("(?i)<input\\s[^>]{0,2000}?\\btype\\s*=\\s*[\"']?password\\b");
+  private static final String LOG_IN = "(log|sign)[-_ ]?(in|on)";
+
+  /// Words in a URL that mean a login, and those that the URL of a receiver may have too.
+  private static final Pattern STRONG_WORD = word(LOG_IN + "|sso|saml2?|authorize");
+
+  private static final Pattern WEAK_WORD = word("o?auth[2n]?|authenticate|oidc|idp|cas");
+
+  private static final Pattern ASKS_FOR_LOGIN =
+      Pattern.compile(
+          "(?i)<input\\s[^>]{0,2000}?\\b(type\\s*=\\s*[\"']?password|SAMLRequest)\\b"
+              + "|<(title|h1)\\b[^<]{0,200}?\\b"
+              + LOG_IN
+              + "\\b");
+
+  /// These are no proof on the page of a receiver that has not redirected.
+  private static final Pattern OFFERS_LOGIN =
+      Pattern.compile(
+          "(?i)<input\\s[^>]{0,2000}?=\\s*[\"']?(user(name)?|e-?mail|identifier|login)\\b"
+              + "|<(button|h2)\\b[^<]{0,500}?\\b"
+              + LOG_IN
+              + "\\b|\\b"
+              + LOG_IN
+              + " (with|to continue)\\b");
+
+  /// A form, or a script that may build one.
+  private static final Pattern INTERACTIVE = Pattern.compile("(?i)<(form|script)\\b");
 
   private LoginPages() {}
 
@@ -29,21 +57,61 @@ final class LoginPages {
     }
   }
 
-  /// Whether a redirect carries the parameters of OAuth or SAML, or an address to return to.
-  static boolean isLogin(URI from, URI to) {
-    Map<String, String> added = parameters(to);
-    added.entrySet().removeAll(parameters(from).entrySet());
+  private static Pattern word(String alternatives) {
+    return Pattern.compile("(?i)(?<![a-z])(" + alternatives + ")(?![a-z])");
+  }
+
+  /// Whether a redirect alone shows a login, so that it need not be followed.
+  ///
+  /// @param movesRequest whether the status says that the receiver is at the new URL
+  static boolean isLogin(URI from, URI to, boolean movesRequest) {
+    Map<String, String> added = addedParameters(from, to);
+    boolean isNamed = adds(STRONG_WORD, from, to);
     return added.containsKey("SAMLRequest")
         || (added.containsKey("client_id")
             && (added.containsKey("redirect_uri") || added.containsKey("response_type")))
-        || added.values().stream().anyMatch(value -> leadsBack(value, from));
+        || (isNamed && !movesRequest)
+        || (leadsBack(from, to) && (isNamed || adds(WEAK_WORD, from, to)));
+  }
+
+  /// Whether the page to which a redirect has led is a login.
+  static boolean isLogin(URI from, URI to, Exchange.Raw response) {
+    Optional<String> page = page(response);
+    return page.isPresent()
+        && (adds(STRONG_WORD, from, to)
+            || adds(WEAK_WORD, from, to)
+            || OFFERS_LOGIN.matcher(page.get()).find()
+            || (leadsBack(from, to) && INTERACTIVE.matcher(page.get()).find()));
+  }
+
+  /// Whether a response is a page that asks for a login.
+  static boolean isLogin(Exchange.Raw response) {
+    return page(response).filter(ASKS_FOR_LOGIN.asPredicate()).isPresent();
+  }
+
+  private static Optional<String> page(Exchange.Raw response) {
+    String type = Objects.toString(response.headers().get(HttpHeader.CONTENT_TYPE), "");
+    boolean isPage = response.status() / 100 == 2 && type.toLowerCase(Locale.ROOT).contains("html");
+    return isPage ? Optional.of(response.text()) : Optional.empty();
+  }
+
+  private static boolean adds(Pattern word, URI from, URI to) {
+    return word.matcher(to.getRawAuthority() + " " + to.getPath()).find()
+        && !word.matcher(from.getRawAuthority() + " " + from.getPath()).find();
   }
 
   /// A proxy may know the server under another name, so only the path is compared.
-  private static boolean leadsBack(String value, URI from) {
-    String path = value.replaceFirst("(?s)\\?.*", "").replaceFirst("^https?://[^/]+/?", "/");
+  private static boolean leadsBack(URI from, URI to) {
     String original = Objects.toString(from.getPath(), "");
-    return path.equals(original.isEmpty() ? "/" : original);
+    return addedParameters(from, to).values().stream()
+        .map(value -> value.replaceFirst("(?s)\\?.*", "").replaceFirst("^https?://[^/]+/?", "/"))
+        .anyMatch((original.isEmpty() ? "/" : original)::equals);
+  }
+
+  private static Map<String, String> addedParameters(URI from, URI to) {
+    Map<String, String> added = parameters(to);
+    added.entrySet().removeAll(parameters(from).entrySet());
+    return added;
   }
 
   private static Map<String, String> parameters(URI url) {
@@ -55,13 +123,5 @@ final class LoginPages {
       // A query that is not text names no login.
     }
     return found;
-  }
-
-  /// Whether a response is a page that asks for a password.
-  static boolean isLogin(Exchange.Raw response) {
-    String type = Objects.toString(response.headers().get(HttpHeader.CONTENT_TYPE), "");
-    return response.status() / 100 == 2
-        && type.toLowerCase(Locale.ROOT).contains("html")
-        && PASSWORD_FIELD.matcher(response.text()).find();
   }
 }

@@ -231,7 +231,9 @@ final class HttpSenderTest {
     "302, /login?next=%2Fpager",
     "303, /oauth2/start?rd=https://public.example/pager?team=a",
     "307, /authorize?client_id=1&redirect_uri=x",
-    "302, /sso?SAMLRequest=fZ"
+    "302, /sso?SAMLRequest=fZ",
+    "302, /users/sign_in",
+    "303, /login"
   })
   void aRedirectToALoginIsARefusalAndIsNotFollowed(int status, String location) throws Exception {
     try (var sink = new Sink(Sink.reply(status, "Location: " + location + "\r\n", ""))) {
@@ -249,6 +251,56 @@ final class HttpSenderTest {
       assertThatThrownBy(() -> send("{}", sink.url()))
           .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          /portal | <title>Acme - Sign in</title>
+          /portal | <form><input type=email name=e></form>
+          /portal | <a href=/go>Sign in with Acme</a>
+          /portal | <button class=big>Log in</button>
+          /portal | <form><input type=hidden name=SAMLRequest></form>
+          /auth/start | <p>Welcome
+          /portal?next=/pager | <div id=app></div><script src=app.js></script>
+          """)
+  void aLoginWithoutAPasswordFieldIsARefusal(String location, String page) throws Exception {
+    try (var sink = pageAt(303, location, page)) {
+      assertThatThrownBy(() -> send("{}", sink.url() + "/pager"))
+          .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          303 | /done?back=/pager | <h1>Thanks</h1><a href=/pager>Back</a>
+          302 | /done?next=%2Fpager | <h1>Ticket 7</h1><nav><a href=/login>Log in</a></nav>
+          303 | /authors/blogin | <title>Saved</title><form><input name=q></form>
+          """)
+  void aResultPageIsNoLogin(int status, String location, String page) throws Exception {
+    try (var sink = pageAt(status, location, page)) {
+      assertThat(send("{}", sink.url() + "/pager").status()).isEqualTo(200);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"302, /auth/hook", "308, /sso/hook"})
+  void aReceiverMayMoveToAPathThatLooksLikeALogin(int status, String location) throws Exception {
+    Sink.Reply moved = Sink.reply(status, "Location: " + location + "\r\n", "");
+    try (var sink = new Sink(moved, Sink.json(200, "{}"))) {
+      assertThat(send("{}", sink.url() + "/pager").status()).isEqualTo(200);
+    }
+  }
+
+  private static Sink pageAt(int status, String location, String page) {
+    return new Sink(
+        Sink.reply(status, "Location: " + location + "\r\n", ""),
+        Sink.reply(200, "Content-Type: text/html\r\n", page));
   }
 
   @Test

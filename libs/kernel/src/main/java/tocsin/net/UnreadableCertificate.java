@@ -21,7 +21,7 @@ public final class UnreadableCertificate {
         .map(cause ->
             "a certificate cannot be read: "
                 + cause.getMessage()
-                + ". A self-signed certificate needs a subject, such as a common"
-                + " name");
+                + ". A self-signed certificate needs a subject: create it again with commonName in"
+                + " cert-manager, or with -subj /CN=NAME in openssl");
   }
 }
