@@ -29,6 +29,10 @@ public final class Alertmanagers {
   /// The mesh capability of members that post alerts for their peers.
   public static final String RELAY_CAPABILITY = "alertmanager-relay";
 
+  /// How often peers are asked for their targets. Higher delays alerts from a member whose own
+  /// discovery fails; lower costs messages.
+  private static final Duration COMPARE_INTERVAL = Duration.ofSeconds(5);
+
   private final EventLoop loop;
   private volatile PeerRelay relay = PeerRelay.NONE;
   private volatile Consumer<String> failures = _ -> {};
@@ -127,7 +131,29 @@ public final class Alertmanagers {
         PeerRelay.over(
             peers,
             post ->
-                CompletableFuture.completedFuture(post).thenComposeAsync(this::postForPeer, loop));
+                CompletableFuture.completedFuture(post).thenComposeAsync(this::postForPeer, loop),
+            name -> loop.ask(() -> discovered(name)));
+  }
+
+  /// Names a set for peers. During a rollout, another set may have its position there.
+  private String nameOf(LiveSet set) {
+    return sets.indexOf(set)
+        + set.ready().set().discoveries().stream().map(Discovery::source).toList().toString();
+  }
+
+  private List<String> discovered(String name) {
+    return sets.stream()
+        .filter(set -> nameOf(set).equals(name))
+        .flatMap(set -> set.own().stream())
+        .map(URI::toString)
+        .toList();
+  }
+
+  private void compareWithPeers(LiveSet set) {
+    if (sets.contains(set)) {
+      var _ = relay.discovered(nameOf(set)).thenAcceptAsync(set::useTargetsOfPeers, loop);
+      loop.after(COMPARE_INTERVAL, () -> compareWithPeers(set));
+    }
   }
 
   private CompletableFuture<Boolean> postForPeer(PeerRelay.Post post) {
@@ -168,6 +194,9 @@ public final class Alertmanagers {
   private LiveSet opened(Ready ready) {
     var live = new LiveSet(ready, new LiveSet.Dependencies(loop, io, this::queue), this::count);
     live.start();
+    if (live.isDynamic()) {
+      loop.after(COMPARE_INTERVAL, () -> compareWithPeers(live));
+    }
     return live;
   }
 

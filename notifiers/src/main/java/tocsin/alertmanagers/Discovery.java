@@ -12,6 +12,16 @@ public sealed interface Discovery {
   /// The refresh interval; zero to resolve only once.
   Duration refresh();
 
+  /// Where it looks, without secrets. It is the same on members with the same configuration.
+  default String source() {
+    return switch (this) {
+      case Static fixed -> fixed.groups().toString();
+      case Dns dns -> dns.toString();
+      case Files files -> files.globs().toString();
+      case Http http -> http.url().getHost() + ":" + http.url().getPort();
+    };
+  }
+
   /// Addresses with labels in common.
   record TargetGroup(List<String> targets, Labels labels) {
     /// Copies the addresses.

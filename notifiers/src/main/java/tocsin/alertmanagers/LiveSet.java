@@ -1,8 +1,11 @@
 package tocsin.alertmanagers;
 
+import com.google.common.collect.Sets;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -19,12 +23,18 @@ import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.net.WebUrl;
 
-/// Refreshes the targets of one set and keeps a queue for each. Confined to the event loop.
+/// Refreshes the targets of one set and keeps a queue for each. A target that only peers have found
+/// gets a queue too, whose batches a peer posts. Confined to the event loop.
 final class LiveSet {
   private static final Logger LOG = LoggerFactory.getLogger(LiveSet.class);
 
   /// Targets beyond this number are ignored, and an error is logged.
   static final int MAX_TARGETS = 1_000;
+
+  private static final AlertPost UNDISCOVERED =
+      (_, _, _) -> {
+        throw new IOException("only peers have discovered this Alertmanager");
+      };
 
   private final Alertmanagers.Ready ready;
   private final Dependencies dependencies;
@@ -32,6 +42,12 @@ final class LiveSet {
   private final List<List<TargetGroup>> found = new ArrayList<>();
   private final Map<URI, AlertmanagerQueue> queues = new LinkedHashMap<>();
   private final List<AlertmanagerQueue> draining = new ArrayList<>();
+  private final Map<URI, AlertmanagerQueue> ofPeers = new HashMap<>();
+
+  /// The targets that this member has found, while it or a peer still lists them. A peer that is
+  /// slower to notice a removal must not bring one back.
+  private final Set<URI> seen = new HashSet<>();
+
   private Targets targets = Targets.NONE;
   private boolean left;
 
@@ -123,29 +139,64 @@ final class LiveSet {
       }
     }
     for (URI url : used) {
-      queues.computeIfAbsent(
-          url,
-          _ ->
-              dependencies
-                  .queues()
-                  .apply(
-                      new AlertmanagerQueue.Address(
-                          url,
-                          WebUrl.withoutLogin(url).toString(),
-                          ready.set().endpoint().timeout(),
-                          ready.post())));
+      queues.computeIfAbsent(url, _ -> queue(url, ready.post()));
+      seen.add(WebUrl.withoutLogin(url));
+    }
+    drainOfPeers(seen::contains);
+    changed.run();
+  }
+
+  private AlertmanagerQueue queue(URI url, AlertPost post) {
+    String shown = WebUrl.withoutLogin(url).toString();
+    return dependencies
+        .queues()
+        .apply(new AlertmanagerQueue.Address(url, shown, ready.set().endpoint().timeout(), post));
+  }
+
+  /// Whether members can find different targets.
+  boolean isDynamic() {
+    return ready.set().discoveries().stream().anyMatch(each -> each.refresh().isPositive());
+  }
+
+  /// The targets that this member has found itself, without credentials.
+  List<URI> own() {
+    return queues.keySet().stream().map(WebUrl::withoutLogin).toList();
+  }
+
+  /// Follows the targets that peers have found. This member sends its credentials to none of them.
+  void useTargetsOfPeers(Set<URI> theirs) {
+    if (left) {
+      return;
+    }
+    seen.retainAll(theirs);
+    seen.addAll(own());
+    drainOfPeers(url -> !theirs.contains(url));
+    for (URI url : theirs) {
+      if (!seen.contains(url) && ofPeers.size() < MAX_TARGETS) {
+        ofPeers.computeIfAbsent(url, _ -> queue(url, UNDISCOVERED));
+      }
     }
     changed.run();
   }
 
+  private void drainOfPeers(Predicate<URI> which) {
+    for (URI url : ofPeers.keySet().stream().filter(which).toList()) {
+      draining.add(ofPeers.remove(url));
+    }
+  }
+
+  private Stream<AlertmanagerQueue> inUse() {
+    return Stream.concat(queues.values().stream(), ofPeers.values().stream());
+  }
+
   void send(Optional<Scope> tenant, List<SentAlert> alerts) {
     if (!alerts.isEmpty()) {
-      List.copyOf(queues.values()).forEach(queue -> queue.add(tenant, alerts));
+      inUse().toList().forEach(queue -> queue.add(tenant, alerts));
     }
   }
 
   Set<URI> active() {
-    return queues.keySet();
+    return Sets.union(queues.keySet(), ofPeers.keySet());
   }
 
   Set<URI> dropped() {
@@ -153,7 +204,7 @@ final class LiveSet {
   }
 
   Stream<AlertmanagerQueue> queues() {
-    return Stream.concat(queues.values().stream(), draining.stream());
+    return Stream.concat(inUse(), draining.stream());
   }
 
   void forgetIdle() {
@@ -167,6 +218,7 @@ final class LiveSet {
     left = true;
     draining.addAll(queues.values());
     queues.clear();
+    drainOfPeers(_ -> true);
     if (!drains) {
       draining.forEach(AlertmanagerQueue::drop);
     }

@@ -1,17 +1,24 @@
 package tocsin.alertmanagers;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Scope;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 
 /// Lets a peer post a batch that this member could not. The alerts of a short incident are sent
-/// only once, so handing the rule groups over would come too late for them. Thread-safe.
+/// only once, so handing the rule groups over would come too late for them. It also asks peers
+/// which Alertmanagers they have discovered. Thread-safe.
 final class PeerRelay {
   /// For a member without peers.
   static final PeerRelay NONE = new PeerRelay(Optional.empty());
@@ -20,6 +27,10 @@ final class PeerRelay {
 
   /// What a peer gets beyond the timeout of its own post.
   private static final Duration MARGIN = Duration.ofSeconds(2);
+
+  /// The target of a question, whose body names a set. A peer that knows no questions finds no such
+  /// Alertmanager, and declines.
+  private static final String QUESTION = "";
 
   private final Optional<PeerChannel> channel;
 
@@ -54,13 +65,49 @@ final class PeerRelay {
   }
 
   /// @param post makes a peer's post, and completes with whether it was accepted
-  static PeerRelay over(PeerChannel channel, Function<Post, CompletableFuture<Boolean>> post) {
+  /// @param discovered gives the targets that this member has found for the set of a name
+  static PeerRelay over(
+      PeerChannel channel,
+      Function<Post, CompletableFuture<Boolean>> post,
+      Function<String, CompletableFuture<List<String>>> discovered) {
     channel.serve(request ->
         CompletableFuture.completedFuture(request)
             .thenApply(Post::decode)
-            .thenCompose(post)
-            .thenApply(accepted -> new FieldWriter(VERSION).flag(accepted).bytes()));
+            .thenCompose(asked ->
+                asked.target().equals(QUESTION)
+                    ? discovered.apply(new String(asked.body(), UTF_8)).thenApply(PeerRelay::encode)
+                    : post.apply(asked)
+                        .thenApply(accepted -> new FieldWriter(VERSION).flag(accepted).bytes())));
     return new PeerRelay(Optional.of(channel));
+  }
+
+  private static byte[] encode(List<String> targets) {
+    var out = new FieldWriter(VERSION).flag(true).number(targets.size());
+    targets.forEach(out::text);
+    return out.bytes();
+  }
+
+  private static List<URI> decode(byte[] reply) {
+    var in = new FieldReader(reply, VERSION);
+    return Stream.generate(in::text).limit(in.flag() ? in.count(1) : 0).map(URI::create).toList();
+  }
+
+  /// Completes with the targets of a set at all peers that respond.
+  CompletableFuture<Set<URI>> discovered(String set) {
+    byte[] question = new Post(QUESTION, Optional.empty(), set.getBytes(UTF_8)).encode();
+    CompletableFuture<Set<URI>> all = CompletableFuture.completedFuture(Set.of());
+    for (String peer : peers()) {
+      all =
+          all.thenCombine(
+              channel
+                  .orElseThrow()
+                  .request(peer, question, MARGIN)
+                  .thenApply(PeerRelay::decode)
+                  .exceptionally(_ -> List.of()),
+              (some, more) ->
+                  Stream.concat(some.stream(), more.stream()).collect(Collectors.toSet()));
+    }
+    return all;
   }
 
   /// The live peers that relay, by name.

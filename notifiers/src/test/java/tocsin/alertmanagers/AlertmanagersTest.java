@@ -187,6 +187,7 @@ final class AlertmanagersTest {
         List.of(new Ready(ready("", "").set(), post, List.of(() -> List.of(group(target))))));
     var here = new Channel();
     here.other = new Channel();
+    here.other.other = here;
     sender.relayThrough(here);
     peer.relayThrough(here.other);
     settle();
@@ -228,6 +229,47 @@ final class AlertmanagersTest {
 
     assertThat(relayed).isEmpty();
     assertThat(counter("dropped", "http://am1:9093/am/api/v2/alerts")).isOne();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anAlertmanagerThatOnlyAPeerHasDiscoveredGetsTheAlerts(boolean findsNothing) {
+    lookupFails = findsNothing;
+    Alertmanagers sender = senderToOne();
+    List<String> relayed = relay(sender, "am2:9093");
+    loop.advance(Duration.ofSeconds(5));
+
+    sender.send(alerts(1), EXTERNAL);
+    settle();
+
+    assertThat(relayed).singleElement().asString().startsWith("http://am2:9093/am/api/v2/alerts");
+    assertThat(posted).hasSize(findsNothing ? 0 : 1).noneMatch(each -> each.contains("am2"));
+
+    lookupFails = false;
+    found = List.of(group("am2:9093"));
+    loop.advance(MINUTE);
+    settle();
+    sender.send(alerts(1), EXTERNAL);
+    settle();
+
+    assertThat(relayed).hasSize(1);
+    assertThat(posted.getLast()).startsWith("http://am2:9093/");
+  }
+
+  @Test
+  void aPeerThatIsSlowToNoticeARemovalBringsNoAlertmanagerBack() {
+    Alertmanagers sender = senderToOne();
+    List<String> relayed = relay(sender, "am1:9093");
+    found = List.of(group("am2:9093"));
+    loop.advance(MINUTE);
+    settle();
+    loop.advance(MINUTE);
+
+    sender.send(alerts(1), EXTERNAL);
+    settle();
+
+    assertThat(posted).singleElement().asString().startsWith("http://am2:9093/");
+    assertThat(relayed).isEmpty();
   }
 
   /// An incident with times in minutes since the start of the test.
