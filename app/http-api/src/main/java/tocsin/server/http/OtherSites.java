@@ -70,12 +70,15 @@ public final class OtherSites implements Detector {
 
   /// Logs the first refusal of a host name.
   ///
+  /// @param isFromProxy whether a proxy has put this name in place of the browser's own
   /// @return the text of the refusal, which needs no escaping in JSON
-  String refusedName(String authority) {
+  String refusedName(String authority, boolean isFromProxy) {
     String name = REPORTABLE_NAME.matcher(authority).matches() ? authority : "this name";
     String advice =
-        "If it is this server's address, set --web.external-url to it. Add further"
-            + " addresses to --web.cors.origin, or set up a login.";
+        isFromProxy
+            ? "Make the proxy pass the browser's Host header on, or set up a login."
+            : "If it is this server's address, set --web.external-url to it. Add further"
+                + " addresses to --web.cors.origin, or set up a login.";
     if (isFirst("name " + name)) {
       LOG.atWarn()
           .addKeyValue("host", name)

@@ -1,29 +1,17 @@
 package tocsin.server.http;
 
 import com.google.common.net.InetAddresses;
+import com.google.common.net.InternetDomainName;
 import java.util.Collection;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /// The host names that another site cannot make resolve to this member. Thread-safe.
 public final class OwnNames {
-  /// Top-level domains that are reserved, or that private networks commonly use and public DNS
-  /// lacks. A list of the public ones would age, and then admit new domains.
-  private static final Set<String> PRIVATE_DOMAINS =
-      Set.of(
-          "localhost",
-          "localdomain",
-          "local",
-          "internal",
-          "intranet",
-          "private",
-          "corp",
-          "home",
-          "lan",
-          "test",
-          "svc",
-          "consul");
+  /// The list of public suffixes is not asked about countries, of which it has some only by their
+  /// subdomains, about encoded names, or about the domain that stands for a public one.
+  private static final Pattern PLAIN_DOMAIN = Pattern.compile("(?!xn--|example$).{3,}");
 
   private final Supplier<? extends Collection<String>> configured;
 
@@ -39,9 +27,16 @@ public final class OwnNames {
     int lastDot = name.lastIndexOf('.');
     return lastDot < 0
         || InetAddresses.isUriInetAddress(name)
-        || PRIVATE_DOMAINS.contains(name.substring(lastDot + 1))
+        || isPrivate(name.substring(lastDot + 1))
         || name.endsWith(".home.arpa")
         || configured.get().stream().map(OwnNames::normalized).anyMatch(name::equals);
+  }
+
+  /// Whether public DNS lacks a top-level domain, such as `lan` or a Kubernetes namespace.
+  private static boolean isPrivate(String domain) {
+    return PLAIN_DOMAIN.matcher(domain).matches()
+        && InternetDomainName.isValid(domain)
+        && !InternetDomainName.from(domain).hasPublicSuffix();
   }
 
   private static String normalized(String host) {

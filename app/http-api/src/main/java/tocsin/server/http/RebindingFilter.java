@@ -3,6 +3,7 @@ package tocsin.server.http;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -43,7 +44,7 @@ final class RebindingFilter extends Handler.Wrapper {
         security.countForbidden();
         CrossSiteFilter.reject(
             RoutePrefix.pathBelow(prefix, request),
-            others.refusedName(foreign.get()),
+            others.refusedName(foreign.get(), isFromProxy(foreign.get(), request)),
             response,
             callback);
         return true;
@@ -74,6 +75,11 @@ final class RebindingFilter extends Handler.Wrapper {
         new ArrayList<>(request.getHeaders().getCSV(HttpHeader.X_FORWARDED_HOST, false));
     authorities.add(Objects.requireNonNullElse(request.getHttpURI().getAuthority(), ""));
     return authorities.stream().filter(each -> !isOwn(each, request)).findFirst();
+  }
+
+  private static boolean isFromProxy(String authority, Request request) {
+    List<String> forwarded = request.getHeaders().getCSV(HttpHeader.X_FORWARDED_HOST, false);
+    return !forwarded.isEmpty() && !forwarded.contains(authority);
   }
 
   private boolean isOwn(String authority, Request request) {

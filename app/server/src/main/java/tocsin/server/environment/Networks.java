@@ -27,15 +27,6 @@ public final class Networks {
             Destinations.DEFAULT, limits, userAgent, System.getenv(), InstantSource.system()));
   }
 
-  /// The name of this machine with its domain, as DNS has it. Blocks.
-  public static String fullHostName() {
-    try {
-      return InetAddress.getLocalHost().getCanonicalHostName();
-    } catch (UnknownHostException e) {
-      return "localhost";
-    }
-  }
-
   /// The name of this machine.
   public static String hostName() {
     try {

@@ -14,6 +14,7 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.http.Network;
+import tocsin.server.environment.HostNames;
 import tocsin.server.environment.Networks;
 import tocsin.server.flags.HostPort;
 import tocsin.server.flags.Options;
@@ -85,8 +86,7 @@ final class WebSetup {
   }
 
   private static List<String> hostNames(Options.Web web) {
-    var names = new ArrayList<>(List.of(Networks.hostName()));
-    names.add(Networks.fullHostName());
+    var names = new ArrayList<>(HostNames.all());
     web.listen().forEach(address -> names.add(address.host()));
     return names;
   }

@@ -38,6 +38,13 @@ final class RebindingFilterTest {
     "localhost,200",
     "tocsin-web.monitoring.svc,200",
     "tocsin.cluster.local.:9093,200",
+    "tocsin.monitoring:9093,200",
+    "tocsin-0.tocsin.kube-system,200",
+    "tocsin.lan,200",
+    "tocsin.dev,403",
+    "tocsin.ck,403",
+    "news.example,403",
+    "tocsin.xn--p1ai,403",
     "MON1.example.org:9093,200",
     "tocsin.example:8443,200",
     "karma.example.org,200",
@@ -78,7 +85,8 @@ final class RebindingFilterTest {
   @Test
   void aForwardedNameMustBeOwnTooAndDoesNotReplaceTheHost() throws Exception {
     assertThat(open.raw("GET /whoami", FOREIGN, BROWSER, "X-Forwarded-Host: localhost"))
-        .contains("403", "news.example.org:9093", "--web.external-url");
+        .contains("403", "news.example.org:9093", "proxy pass the browser's Host");
+    assertThat(open.raw("GET /whoami", FOREIGN, BROWSER)).contains("403", "--web.external-url");
     assertThat(
             open.raw(
                 "GET /whoami",
