@@ -44,6 +44,9 @@ final class AccessByDefaultTest {
       eventually(() ->
           assertThat(get(a, "/api/tocsin/v1/problems", TOKEN).body())
               .contains("peer_shut_out", "--cluster.peer", "--cluster.secret-file"));
+      eventually(() ->
+          assertThat(stranger.get("/api/tocsin/v1/problems"))
+              .contains("peer_lost", "does not admit this member"));
       assertThat(stranger.get("/api/v2/silences")).doesNotContain(first);
       assertThat(get(a, "/api/v2/silences", TOKEN).body()).doesNotContain(foreign);
       site.stop(stranger);

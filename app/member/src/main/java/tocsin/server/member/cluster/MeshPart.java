@@ -348,6 +348,11 @@ public final class MeshPart {
     return links.absent();
   }
 
+  /// Whether a connection to a member is open, whether or not that member is live.
+  public boolean isConnected(String peer) {
+    return connection.isConnected(peer);
+  }
+
   /// The advertised `host:port`; empty if clustering is off.
   public Optional<String> address() {
     return connection.address();

@@ -18,9 +18,9 @@ import tocsin.problem.ProblemKind;
 import tocsin.server.member.cluster.MeshPart;
 
 /// Finds unreachable peers. One raises an alert if it has vanished without leaving, or runs and
-/// cannot be reached. An address that never answered may be left over from scaling down. One that
-/// was stopped, and is still configured, is listed once it has been away for longer than a restart
-/// takes.
+/// cannot be reached or does not admit this member. An address that never answered may be left over
+/// from scaling down. One that was stopped, and is still configured, is listed once it has been
+/// away for longer than a restart takes.
 final class LostPeers implements Detector {
   private static final String PEERS = "peers";
 
@@ -67,9 +67,12 @@ final class LostPeers implements Detector {
     if (count.missing() == 0) {
       return stopped;
     }
-    Optional<String> cause =
-        mesh.reachability().unreachable().stream().findFirst().map(peer -> peer.message());
     hasLost |= hasVanished;
+    Optional<String> cause =
+        mesh.reachability().unreachable().stream()
+            .findFirst()
+            .map(peer -> peer.message())
+            .or(this::shutOut);
     State state;
     if (cause.isPresent() || (hasVanished && areListed)) {
       state = State.FIRING;
@@ -87,6 +90,20 @@ final class LostPeers implements Detector {
                     "Check the members that `tocsin cluster show` lacks. If one"
                         + " is gone for good, remove it from --cluster.peer")
                 + "."));
+  }
+
+  /// The member that is shut out raises the alarm. Its peers cannot tell it from a stranger, who
+  /// must not be able to page.
+  private Optional<String> shutOut() {
+    if (!mesh.peers().isEmpty() || hasLost) {
+      return Optional.empty();
+    }
+    return mesh.absentPeers().stream()
+        .filter(peer -> mesh.isConnected(peer.name()))
+        .findFirst()
+        .map(peer ->
+            "%s answers, but does not admit this member, which notifies by itself. Add this member to that one's --cluster.peer, or give all members the same --cluster.secret-file"
+                .formatted(peer.text()));
   }
 
   private List<Problem> stopped(Instant now) {
