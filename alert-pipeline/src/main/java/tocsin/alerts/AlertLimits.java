@@ -22,12 +22,14 @@ import tocsin.memory.Footprint;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryPool;
 import tocsin.memory.MemoryUse;
+import tocsin.problem.AlarmLabels;
+import tocsin.problem.LostAlerts;
 import tocsin.quota.Quotas;
 import tocsin.reason.Reason;
 
 /// Limits firing alerts in total, by name and by memory, which teams share fairly. Rejections are
 /// counted, and logged once until there is room again. Refreshes and resolutions of known alerts
-/// are never rejected.
+/// are never rejected, and only a lack of memory rejects an alarm.
 public final class AlertLimits {
   /// The name of the built-in alert that reports overload. It may use the headroom above the memory
   /// limit.
@@ -72,6 +74,7 @@ public final class AlertLimits {
 
   private final Bounds bounds;
   private final TeamMemory teams;
+  private final LostAlerts lost;
   private final Counter limited;
   private final Counter nameLimited;
   private final Map<String, Set<Fingerprint>> names = new HashMap<>();
@@ -103,7 +106,10 @@ public final class AlertLimits {
   }
 
   /// Creates the limits and registers their metrics.
-  public AlertLimits(Bounds bounds, PrometheusRegistry registry) {
+  ///
+  /// @param lost gets the firing alerts that are rejected, unless their memory pool reports that
+  public AlertLimits(Bounds bounds, LostAlerts lost, PrometheusRegistry registry) {
+    this.lost = lost;
     this.bounds = bounds;
     teams = new TeamMemory(bounds.memory().limit() / RARE_NAME_DIVISOR);
     limited =
@@ -141,6 +147,17 @@ public final class AlertLimits {
     if (!fits(alert, size(alert), largeRule ? Admission.LARGE_RULE : Admission.NEW)) {
       return Optional.of(NO_MEMORY);
     }
+    if (AlarmLabels.isAlarm(alert.labels())) {
+      return Optional.empty();
+    }
+    Optional<Exceeded> exceeded = checkCounts(alert, store, now);
+    if (exceeded.isPresent() && !alert.isResolved(now)) {
+      lost.add(alert.labels(), exceeded.get().message(), now);
+    }
+    return exceeded;
+  }
+
+  private Optional<Exceeded> checkCounts(Alert alert, AlertStore store, Instant now) {
     boolean tooMany = bounds.total() > 0 && isFull(store, now);
     if (tooMany || bounds.heapIsFull().getAsBoolean()) {
       limited.inc();

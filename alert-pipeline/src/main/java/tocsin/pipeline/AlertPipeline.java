@@ -64,6 +64,7 @@ import tocsin.oncall.Rosters;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
 import tocsin.outbox.Pauses;
+import tocsin.problem.LostAlerts;
 import tocsin.problem.ProblemSettings;
 import tocsin.quota.Limit;
 import tocsin.quota.Quotas;
@@ -106,6 +107,7 @@ public final class AlertPipeline {
   private final Recorder recorder;
   private final InputRecorder input;
   private final RejectionRecorder rejections;
+  private final LostAlerts overLimit = new LostAlerts();
   private final PipelineMetrics metrics;
   private final LostRouting lostRouting;
   private final int groupLimit;
@@ -153,7 +155,7 @@ public final class AlertPipeline {
             maps.alerts(),
             loop,
             dependencies.peers().self(),
-            new AlertLimits(settings.alerts(), registry),
+            new AlertLimits(settings.alerts(), overLimit, registry),
             pool,
             new AlertObserver());
     silences = newSilences(maps, dependencies, settings);
@@ -450,6 +452,25 @@ public final class AlertPipeline {
     alerts.limit(quotas);
     silences.limit(quotas);
     notifications.limit(quotas);
+  }
+
+  /// Whether an integration awaits the resolution of an alert that its last notification left out.
+  public boolean wasLeftOut(LogKey key, Fingerprint alert) {
+    return log.last(key)
+        .filter(last -> last.awaits(alert) && !last.firing().contains(alert))
+        .isPresent();
+  }
+
+  /// The alerts that a limit of the whole server has refused. Thread-safe.
+  public LostAlerts overLimit() {
+    return overLimit;
+  }
+
+  /// Whether an alert that is not stored would reach a receiver if it were.
+  public boolean wouldNotify(Labels alert) {
+    return alerts.get(alert.fingerprint()) == null
+        && !mutes.isSuppressed(alert, loop.now())
+        && !mutes.isDiscarded(alert);
   }
 
   /// What each team uses of the limits that the pipeline enforces.

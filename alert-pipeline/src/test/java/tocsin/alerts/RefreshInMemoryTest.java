@@ -16,6 +16,7 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.problem.LostAlerts;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 
@@ -116,7 +117,9 @@ final class RefreshInMemoryTest {
         loop,
         member,
         new AlertLimits(
-            new AlertLimits.Bounds(0, 0, false, () -> false, memory), new PrometheusRegistry()),
+            new AlertLimits.Bounds(0, 0, false, () -> false, memory),
+            new LostAlerts(),
+            new PrometheusRegistry()),
         new AlertPool(),
         (_, _) -> {});
   }

@@ -16,6 +16,7 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.problem.LostAlerts;
 import tocsin.testkit.PeerNetwork;
 import tocsin.testkit.SimLoop;
 
@@ -32,6 +33,7 @@ final class RuleFloodTest {
           "a",
           new AlertLimits(
               new AlertLimits.Bounds(0, 0, false, () -> false, budget.pool(MemoryUse.ALERTS)),
+              new LostAlerts(),
               new PrometheusRegistry()),
           new AlertPool(),
           (_, _) -> {});

@@ -17,6 +17,7 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
+import tocsin.problem.LostAlerts;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
 import tocsin.quota.Quotas;
@@ -38,6 +39,7 @@ final class TeamFloodTest {
           "a",
           new AlertLimits(
               new AlertLimits.Bounds(0, 0, false, () -> false, budget.pool(MemoryUse.ALERTS)),
+              new LostAlerts(),
               new PrometheusRegistry()),
           new AlertPool(),
           (_, _) -> {});

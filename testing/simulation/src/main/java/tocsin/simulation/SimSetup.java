@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import tocsin.alertmanagers.Alertmanagers;
+import tocsin.alerts.AlertLimits;
 import tocsin.cluster.ClusterTiming;
 import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.http.Destinations;
@@ -65,6 +66,8 @@ final class SimSetup {
   private static final Configuration EMPTY = configuration(ONE_RECEIVER, "{}", "groups: []");
 
   Configuration configuration = EMPTY;
+
+  AlertLimits.Bounds alertLimits = PipelineSettings.defaults().alerts();
 
   /// What a member, by name, reads in place of [#configuration] when it starts.
   final Map<String, Configuration> ownConfigurations = new HashMap<>();
@@ -216,7 +219,7 @@ final class SimSetup {
             pipeline.keepResolved(),
             pipeline.startDelay(),
             peerTimeout,
-            pipeline.alerts(),
+            alertLimits,
             pipeline.maxGroups(),
             pipeline.maxSilences(),
             pipeline.maxSilenceBytes()),

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
@@ -72,7 +73,13 @@ final class ProblemSite implements AutoCloseable {
   private final List<String> news = new ArrayList<>();
 
   ProblemSite(int members, String routes, String own, String rules) {
+    this(members, routes, own, rules, _ -> {});
+  }
+
+  /// @param flags changes what a server's flags would set
+  ProblemSite(int members, String routes, String own, String rules, Consumer<SimSetup> flags) {
     cluster = new SimCluster(new SplittableRandom(1), members);
+    flags.accept(cluster.setup);
     cluster.setup.configuration = SimSetup.configuration(routes, own, rules);
     cluster.setup.hasJitter = false;
     cluster.setup.notifiers =

@@ -92,6 +92,9 @@ public final class PipelineAlerting implements Alerting {
   @Override
   public void rejected(Reason reason, Labels alert, String message) {
     part.rejectedAlerts().add(reason, alert, message);
+    if (reason == Reason.ALERT_TOO_LARGE) {
+      part.pipeline().overLimit().add(alert, message, part.loop().now());
+    }
   }
 
   private CompletableFuture<Integer> putting(List<Alert> alerts) {

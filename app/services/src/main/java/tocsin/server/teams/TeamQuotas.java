@@ -4,7 +4,6 @@ import com.google.common.cache.CacheBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,9 +11,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tocsin.alert.Severity;
 import tocsin.config.settings.Scopes;
 import tocsin.labels.Labels;
+import tocsin.problem.LostAlerts;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
 import tocsin.quota.Quotas;
@@ -28,29 +27,18 @@ public final class TeamQuotas implements Quotas {
 
   private static final int MAX_LOSING_TEAMS = 1_000;
 
-  /// The refused alerts of one team that are remembered, each with another name or severity.
-  private static final int MAX_LOST = 10;
-
   /// A limit counts as reached for this long, and is not logged again meanwhile.
   private static final Duration QUIET = Duration.ofMinutes(10);
-
-  private static final Comparator<Lost> URGENT_FIRST =
-      Comparator.comparing(
-          each -> Severity.of(each.alert()),
-          Comparator.comparing((Severity level) -> !level.isUrgent())
-              .thenComparing(Comparator.naturalOrder()));
 
   private final Supplier<Scopes> scopes;
   private final InstantSource clock;
   private final Map<Key, Reached> reached =
       CacheBuilder.newBuilder().maximumSize(MAX_RECORDS).<Key, Reached>build().asMap();
-  private final Map<String, List<Lost>> lost =
-      CacheBuilder.newBuilder().maximumSize(MAX_LOSING_TEAMS).<String, List<Lost>>build().asMap();
+  private final Map<String, LostAlerts> lost =
+      CacheBuilder.newBuilder().maximumSize(MAX_LOSING_TEAMS).<String, LostAlerts>build().asMap();
 
   /// One limit of one team.
   public record Key(String team, Limit limit) {}
-
-  private record Lost(Labels alert, Instant at) {}
 
   /// How often a limit has refused or delayed something, and when it last did.
   public record Reached(long times, Instant last) {}
@@ -88,23 +76,8 @@ public final class TeamQuotas implements Quotas {
 
   @Override
   public void lost(String team, Labels alert) {
-    Instant now = clock.instant();
-    lost.merge(
-        team,
-        List.of(new Lost(alert, now)),
-        (before, added) ->
-            Stream.concat(
-                    added.stream(),
-                    before.stream()
-                        .filter(each -> isRecent(each.at()) && !isAlike(each.alert(), alert)))
-                .sorted(URGENT_FIRST)
-                .limit(MAX_LOST)
-                .toList());
-  }
-
-  private static boolean isAlike(Labels one, Labels other) {
-    return one.get(Labels.ALERT_NAME).equals(other.get(Labels.ALERT_NAME))
-        && Severity.of(one) == Severity.of(other);
+    lost.computeIfAbsent(team, _ -> new LostAlerts())
+        .add(alert, Limit.ALERTS.key(), clock.instant());
   }
 
   private boolean isRecent(Instant at) {
@@ -121,9 +94,9 @@ public final class TeamQuotas implements Quotas {
 
   /// The most urgent alerts of a team that were refused in the last ten minutes.
   public Stream<Labels> recentlyLost(String team) {
-    return lost.getOrDefault(team, List.of()).stream()
-        .filter(each -> isRecent(each.at()))
-        .map(Lost::alert);
+    return lost.getOrDefault(team, new LostAlerts())
+        .recent(clock.instant())
+        .map(LostAlerts.Lost::alert);
   }
 
   /// The record of a limit; empty if it was never reached.

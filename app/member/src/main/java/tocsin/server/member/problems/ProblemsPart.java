@@ -158,6 +158,7 @@ public final class ProblemsPart {
         new MachineFaults(with.mesh(), with.health()),
         new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
         unlessReportedByRules(new TeamProblems(with.config().teams(), with.quotas())),
+        unlessReportedByRules(new RejectedAlerts(with.pipeline())),
         unlessReportedByRules(_ -> with.sources().problems()),
         with.sources()::mergingRules,
         _ -> loop.ask(with.onCall()::problems).get());
