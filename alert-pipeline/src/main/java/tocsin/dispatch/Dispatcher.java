@@ -426,6 +426,12 @@ public final class Dispatcher implements AlertStore.Listener {
     return groups.withKey(groupKey).stream().anyMatch(Group::followsMute);
   }
 
+  /// Whether a group with this key exists, and does not hold an alert.
+  public boolean lacks(String groupKey, Fingerprint alert) {
+    var found = groups.withKey(groupKey);
+    return !found.isEmpty() && found.stream().noneMatch(group -> group.has(alert));
+  }
+
   /// Starts the local timer for the group's next flush, in place of any earlier one.
   private void arm(Group group) {
     if (open) {

@@ -37,7 +37,7 @@ final class Group {
   private GroupState state;
   private @Nullable Timer timer;
 
-  /// The time of the last flush that was scheduled for the end of a mute.
+  /// The time of the next flush for the end of a mute.
   private @Nullable Instant flushAfterMute;
 
   private boolean followsMute;
@@ -130,12 +130,18 @@ final class Group {
   }
 
   void flushAfterMute(Instant at) {
-    flushAfterMute = at;
+    // The next minute's check can come between this flush's timer and the flush itself.
+    if (flushAfterMute == null || at.isBefore(flushAfterMute)) {
+      flushAfterMute = at;
+    }
   }
 
   /// Notes the scheduled time of a flush.
   void flushed(Instant nominal) {
     followsMute = nominal.equals(flushAfterMute);
+    if (flushAfterMute != null && !nominal.isBefore(flushAfterMute)) {
+      flushAfterMute = null;
+    }
   }
 
   /// Whether the last flush was for the end of a mute.

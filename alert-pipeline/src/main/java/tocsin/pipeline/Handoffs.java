@@ -55,7 +55,8 @@ public record Handoffs(AlertPipeline pipeline, InstantSource clock) {
               .responders()
               .firing(group.alerts().stream().map(Alert::fingerprint).toList(), scope)
               .stream()
-              .filter(alert -> !pipeline.views().isMuted(alert.labels(), group.key()))
+              .filter(alert ->
+                  !pipeline.views().isMuted(alert.labels(), group.key(), group.route().receiver()))
               .toList();
       if (!firing.isEmpty() && !DirectAlerts.isHandoff(group.key())) {
         String note =

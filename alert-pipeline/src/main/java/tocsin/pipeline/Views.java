@@ -17,6 +17,7 @@ import tocsin.alert.Alert;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.LabelSummary;
 import tocsin.dispatch.Dispatcher;
+import tocsin.inhibit.Cycle;
 import tocsin.inhibit.Inhibitor;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.FingerprintMap;
@@ -258,24 +259,27 @@ public final class Views {
     return List.copyOf(all);
   }
 
-  /// Whether an alert would be inhibited, had it not been chosen from its cycle.
-  public boolean isChosenFromCycle(Labels alert) {
-    return current
-        .get()
-        .inhibitor()
-        .cycle(alert, loop.now())
-        .filter(cycle -> cycle.exempts(alert))
-        .isPresent();
+  /// The cycle from which an alert was chosen. It would be inhibited otherwise.
+  public Optional<Cycle> chosenFrom(Labels alert) {
+    return current.get().inhibitor().cycle(alert, loop.now()).filter(cycle -> cycle.exempts(alert));
+  }
+
+  /// Whether all routes of an alert lead to receivers that discard it.
+  public boolean isDiscarded(Labels alert) {
+    return dependencies.mutes().isDiscarded(alert);
   }
 
   /// Whether an alert is silenced or inhibited, or the routes of its group are all closed.
-  public boolean isMuted(Labels alert, String groupKey) {
+  ///
+  /// @param receiver routes with equal matchers share a group key, whatever their receivers
+  public boolean isMuted(Labels alert, String groupKey, String receiver) {
     Instant now = loop.now();
     if (dependencies.mutes().isSuppressed(alert, now)) {
       return true;
     }
     List<Route> routes =
         current.get().config().route().match(alert).stream()
+            .filter(route -> route.receiver().equals(receiver))
             .filter(route ->
                 route.possibleGroups(alert).stream()
                     .map(route::groupKey)
@@ -283,6 +287,11 @@ public final class Views {
             .toList();
     return !routes.isEmpty()
         && routes.stream().noneMatch(route -> dependencies.mutes().isOpen(route, now));
+  }
+
+  /// Whether an earlier flush has removed a resolved alert from a group that goes on.
+  public boolean hasLeft(Labels alert, String groupKey) {
+    return dependencies.dispatcher().lacks(groupKey, alert.fingerprint());
   }
 
   /// Whether the last flush of a group was brought forward, because a mute had ended.

@@ -89,6 +89,7 @@ record LocalDiagnosis(
   private Optional<String> groupState() {
     return pipeline.explain(copy.subject().getFirst().fingerprint(), List.of()).stream()
         .flatMap(explanation -> explanation.ways().stream())
+        .filter(way -> way.receiver().equals(copy.receiver()))
         .filter(way -> way.groupKey().equals(copy.groupKey()) && !way.mutedBy().isEmpty())
         .findFirst()
         .map(way ->

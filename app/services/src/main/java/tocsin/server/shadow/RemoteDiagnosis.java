@@ -7,6 +7,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
@@ -16,7 +18,13 @@ final class RemoteDiagnosis {
   /// During an alert storm, a trial must not add much load to the system that is paging.
   private static final double REQUESTS_PER_SECOND = 10;
 
+  private static final Duration MAX_WAIT = Duration.ofMillis(500);
+
   private final AlertmanagerClient client;
+
+  /// Alertmanager refuses all its readers beyond a few requests at once.
+  private final Semaphore requests = new Semaphore(2);
+
   private final RateLimiter limiter = RateLimiter.create(REQUESTS_PER_SECOND);
 
   RemoteDiagnosis(AlertmanagerClient client) {
@@ -25,7 +33,8 @@ final class RemoteDiagnosis {
 
   /// Returns the empty string if no cause is found.
   String find(GroupNotification sent, Labels groupLabels) throws InterruptedException {
-    if (!limiter.tryAcquire(Duration.ofMillis(500))) {
+    if (!limiter.tryAcquire(MAX_WAIT)
+        || !requests.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
       return "";
     }
     var alerts = new HashMap<Labels, JsonNode>();
@@ -35,6 +44,8 @@ final class RemoteDiagnosis {
           .forEach(alert -> alerts.put(AlertmanagerJson.labels(alert), alert));
     } catch (IOException | IllegalArgumentException e) {
       return "Reading Alertmanager's alerts failed: " + e.getMessage();
+    } finally {
+      requests.release();
     }
     return Stream.concat(
             sent.firing().stream()

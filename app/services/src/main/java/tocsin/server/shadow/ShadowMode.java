@@ -115,7 +115,7 @@ public final class ShadowMode implements AutoCloseable {
               new Notifier() {
                 @Override
                 public SendResult send(SendRequest request) throws InterruptedException {
-                  return record(request.notification(), receiver, isReported);
+                  return record(request, receiver, real, isReported);
                 }
 
                 @Override
@@ -129,8 +129,10 @@ public final class ShadowMode implements AutoCloseable {
 
   /// While Alertmanager is down, neither system pages. The notification then stays in the outbox,
   /// so that it is sent if shadow mode ends.
-  private SendResult record(Notification notification, Receiver receiver, boolean isReported)
+  private SendResult record(
+      SendRequest request, Receiver receiver, Integration integration, boolean isReported)
       throws InterruptedException {
+    Notification notification = request.notification();
     follower.refresh();
     Optional<String> problem = problem();
     if (problem.isPresent()) {
@@ -138,7 +140,8 @@ public final class ShadowMode implements AutoCloseable {
     }
     if (isReported) {
       GroupNotification sent = GroupNotification.of(notification);
-      Observation observation = Observation.of(false, Instant.now(), sent, diagnose(notification));
+      LogKey key = integration.key(sent.groupKey(), sent.receiver());
+      Observation observation = Observation.of(false, Instant.now(), sent, diagnose(request, key));
       loop.executeUnbounded(() -> {
         log.add(observation);
         if (mayBeUnsent(notification, observation)) {
@@ -180,9 +183,9 @@ public final class ShadowMode implements AutoCloseable {
   }
 
   /// A cause in Alertmanager comes before a deliberate difference.
-  private String diagnose(Notification notification) throws InterruptedException {
-    OwnNotification own = loop.ask(() -> OwnNotification.of(notification, pipeline.views())).join();
-    String cause = diagnosis.find(own.shared(), notification.groupLabels());
+  private String diagnose(SendRequest request, LogKey key) throws InterruptedException {
+    OwnNotification own = loop.ask(() -> OwnNotification.of(request, key, pipeline)).join();
+    String cause = diagnosis.find(own.shared(), request.notification().groupLabels());
     return cause.isEmpty() ? own.difference().map(Difference::text).orElse("") : cause;
   }
 
