@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tocsin.config.lint.IntervalLint;
 import tocsin.config.lint.RouteLint;
@@ -19,6 +18,7 @@ import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.problem.detect.AllClearAlerts;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
@@ -33,9 +33,6 @@ final class RouteReader {
 
   /// A year ends last in this time zone.
   private static final ZoneOffset LAST_ZONE = ZoneOffset.ofHours(-12);
-
-  private static final Pattern SWITCH_NAMES =
-      Pattern.compile("watchdog|heartbeat|dead.?man|snitch", Pattern.CASE_INSENSITIVE);
 
   private final MatcherFields matchers;
   private final Set<String> receivers;
@@ -186,6 +183,6 @@ final class RouteReader {
                 matcher -> matcher.type() == MatchType.EQUAL || matcher.type() == MatchType.MATCHES)
             .map(Matcher::value);
     return Stream.concat(alertNames, Stream.of(route.receiver()))
-        .anyMatch(SWITCH_NAMES.asPredicate());
+        .anyMatch(AllClearAlerts.SWITCH_NAMES.asPredicate());
   }
 }

@@ -37,6 +37,11 @@ public record RuleOrigin(
     return directory.isPresent() ? directory.get().silences() : List.of();
   }
 
+  /// Whether an alert says that all is well, as one that feeds a dead man's switch does.
+  public boolean isAllClear(Labels alert) {
+    return directory.isPresent() && directory.get().isAllClear(alert);
+  }
+
   /// Gives a result back an exporter's own label, which the source's has replaced. It does so only
   /// if the result is then still one of the source's series. A tenant's own label gets the prefix
   /// `exported_`, as in a scrape.

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import tocsin.labels.Labels;
 import tocsin.promql.ExporterLabels;
@@ -18,6 +19,7 @@ public final class SourceDirectory implements ExporterLabels.Lookup {
   private volatile Function<Labels, Liveness> liveness = _ -> Liveness.ALIVE;
 
   private volatile Supplier<List<Silence>> silences = List::of;
+  private volatile Predicate<Labels> isAllClear = _ -> false;
 
   /// The expressions of a storage whose senders are followed.
   public interface Holder {
@@ -66,6 +68,15 @@ public final class SourceDirectory implements ExporterLabels.Lookup {
   public void judgeBy(Function<Labels, Liveness> judge, Supplier<List<Silence>> silent) {
     liveness = judge;
     silences = silent;
+  }
+
+  /// Sets what recognizes the alerts that say that all is well, by the labels that rules give them.
+  public void findAllClearBy(Predicate<Labels> test) {
+    isAllClear = test;
+  }
+
+  boolean isAllClear(Labels alert) {
+    return isAllClear.test(alert);
   }
 
   List<Silence> silences() {

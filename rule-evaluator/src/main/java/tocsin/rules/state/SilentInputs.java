@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import tocsin.labels.Labels;
 import tocsin.promql.SourceSeries;
 import tocsin.promql.value.StaleMarker;
@@ -25,13 +26,14 @@ import tocsin.rules.group.SourceGroups;
 ///
 /// An alert stays open if it left the result after the source's last sample, and one of its
 /// selectors has series for it in silent sources and nowhere else. An alert that a living source
-/// also feeds resolves as usual: otherwise that source's next incident would not page.
+/// also feeds resolves as usual: otherwise that source's next incident would not page. An alert
+/// that says that all is well never stays open.
 ///
 /// It stays so until the source's alarm ends, and then for as long as it is pending again. Nothing
 /// is read while no source is silent.
 public final class SilentInputs {
   public static final SilentInputs NONE =
-      new SilentInputs(List.of(), Labels.EMPTY, List.of(), List.of());
+      new SilentInputs(List.of(), Labels.EMPTY, List.of(), List.of(), _ -> false);
 
   /// A series that ended this long before its source was no input any more.
   private static final long LAST_SCRAPES = Duration.ofMinutes(5).toMillis();
@@ -43,6 +45,7 @@ public final class SilentInputs {
   private final Labels ownSource;
   private final List<RuleIndex.Source> selectors;
   private final List<OpenAlert> open;
+  private final Predicate<Labels> isAllClear;
 
   /// An alert that is open at its receivers.
   ///
@@ -54,11 +57,13 @@ public final class SilentInputs {
       List<Silence> silences,
       Labels ownSource,
       List<RuleIndex.Source> selectors,
-      List<OpenAlert> open) {
+      List<OpenAlert> open,
+      Predicate<Labels> isAllClear) {
     this.silences = silences;
     this.ownSource = ownSource;
     this.selectors = selectors;
     this.open = open;
+    this.isAllClear = isAllClear;
   }
 
   /// Call it on the rules loop.
@@ -80,7 +85,8 @@ public final class SilentInputs {
         silences.stream().filter(each -> SourceGroups.mayHold(each.source(), own)).toList(),
         own,
         selectors,
-        stored.sent(rule, open));
+        stored.sent(rule, open),
+        rule.origin()::isAllClear);
   }
 
   /// The alerts that stay open after an evaluation, unless they fire anyway. Blocks.
@@ -113,6 +119,7 @@ public final class SilentInputs {
         }
       }
     }
+    kept.removeIf(isAllClear);
     return kept;
   }
 

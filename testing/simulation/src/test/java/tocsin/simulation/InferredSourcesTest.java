@@ -10,6 +10,8 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 
@@ -132,6 +134,81 @@ final class InferredSourcesTest {
     site.pass(3);
     assertThat(pingsSwitch()).isTrue();
     assertThat(resolvedDisks()).isEmpty();
+  }
+
+  /// Returns whether an alert that reads `up` is still repeated 12 minutes after its server died.
+  private boolean isRepeatedAfterDeath(String labels, String route, String own) {
+    String routes =
+        """
+        route:
+          receiver: nobody
+          group_interval: 1m
+          routes: [%s]
+        receivers:
+          - {name: nobody}
+          - {name: hook, webhook_configs: [{url: 'http://hook.invalid'}]}
+          - {name: snitch, webhook_configs: [{url: 'http://snitch.invalid'}]}
+          - {name: incidents, pagerduty_configs: [{routing_key: key, url: 'http://pd.invalid'}]}
+        """
+            .formatted(route);
+    String rules =
+        "groups: [{name: site, rules: [{alert: Some, expr: 'count(up) > 0', labels: {%s}}]}]";
+    site = new ProblemSite(1, routes, own, rules.formatted(labels));
+    scrape("eu");
+    site.pass(7);
+    assertThat(site.delivered).containsKey("Some");
+    site.stopScraping("eu");
+    site.pass(12);
+    site.delivered.clear();
+    site.pass(6);
+    return site.delivered.containsKey("Some");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          severity: none     | {receiver: hook, repeat_interval: 1m}
+          team: a            | {matchers: [alertname=Some], receiver: hook, repeat_interval: 1m}
+          severity: critical | {matchers: [alertname=Some], receiver: snitch, repeat_interval: 1m}
+          kind: heartbeat    | {matchers: [kind=heartbeat], receiver: hook, repeat_interval: 1m}
+          """)
+  void anAlertThatSaysThatAllIsWellEndsWithItsSamples(String labels, String route) {
+    assertThat(isRepeatedAfterDeath(labels, route, "{}")).isFalse();
+  }
+
+  @Test
+  void anAlertThatPingsAHeartbeatEndsWithItsSamples() {
+    String own = "on_call: {heartbeats: {eu: {timeout: 5m, matchers: [alertname=Some]}}}";
+    assertThat(isRepeatedAfterDeath("", "{receiver: hook, repeat_interval: 1m}", own)).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          severity: critical | {matchers: [severity=critical], receiver: hook, repeat_interval: 5m}
+          severity: critical | {matchers: [alertname=Some], receiver: hook, repeat_interval: 5m}
+          team: a            | {matchers: [team=a], receiver: hook, repeat_interval: 5m}
+          team: a            | {matchers: [alertname=Some], receiver: incidents, repeat_interval: 5m}
+          """)
+  void aPagerThatRepeatsOftenIsNoDeadMansSwitch(String labels, String route) {
+    assertThat(isRepeatedAfterDeath(labels, route, "{}")).isTrue();
+  }
+
+  @Test
+  void aMarkerOfMaintenanceGoesOnMutingTheAlertsThatStayOpen() {
+    String routes =
+        ROUTES
+            + "  - {source_matchers: [alertname=Maintenance], target_matchers:"
+            + " [alertname=DiskFull]}\n";
+    String marker = "  - {alert: Maintenance, expr: 'up > 0', labels: {severity: none}}\n";
+    start(1, routes, RULES + marker, "eu");
+    site.stopScraping("eu");
+    site.pass(25);
+    assertThat(site.delivered).doesNotContainKey("DiskFull");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -26,6 +27,7 @@ import tocsin.problem.Absences;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
+import tocsin.problem.detect.AllClearAlerts;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.AlertSink;
@@ -108,8 +110,22 @@ public final class SourcesPart {
             config.rules(), config.settings().perSource(), environment.clock().instant());
     Sources.Found found = sources.found();
     with.store().sources().use(found.exporters(), found.copiedGroups());
+    with.store().sources().findAllClearBy(allClearTest(config));
     searched = Optional.of(new Searched(config, found));
     return withoutRetired(groups, config);
+  }
+
+  /// It reads the routes only once a source is silent.
+  private static Predicate<Labels> allClearTest(Configuration config) {
+    Supplier<AllClearAlerts> allClear =
+        Suppliers.memoize(() ->
+            new AllClearAlerts(config.routing().pipeline(), config.onCall().heartbeats().values()));
+    return labels -> {
+      var alert =
+          new Alert(labels, Labels.EMPTY, Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, "", false);
+      return RuleAlertSink.labelled(config.settings(), List.of(alert)).stream()
+          .anyMatch(sent -> allClear.get().includes(sent.labels()));
+    };
   }
 
   /// The rules on absence of a retired source would page once its alarm no longer inhibits them.
