@@ -32,7 +32,11 @@ final class JettyFactory extends AbstractServerFactory {
   private static final DataSize INPUT_BUFFER = DataSize.kibibytes(32);
 
   private static final DataSize HEADERS = DataSize.mebibytes(1);
-  private static final Duration IDLE = Duration.minutes(5);
+
+  /// Prometheus reuses a connection for up to five idle minutes, and does not repeat a post that
+  /// fails because this side has just closed it.
+  private static final Duration IDLE = Duration.minutes(6);
+
   private static final Duration IDLE_AT_LIMIT = Duration.seconds(5);
   private static final int MIN_CONNECTIONS = 256;
   private static final Duration DRAIN = Duration.seconds(5);

@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.codahale.metrics.health.HealthCheckRegistry;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import jakarta.servlet.http.HttpServletRequest;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
+import jakarta.ws.rs.core.Context;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import org.eclipse.jetty.ee10.servlet.ServletContextRequest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -34,8 +38,17 @@ class PersistentConnectionTest {
   public static final class Posts {
     private final ConcurrentLinkedQueue<String> bodies = new ConcurrentLinkedQueue<>();
 
+    private volatile Duration idleTimeout;
+
     @POST
-    public Response post(InputStream in) throws IOException {
+    public Response post(InputStream in, @Context HttpServletRequest request) throws IOException {
+      idleTimeout =
+          Duration.ofMillis(
+              ServletContextRequest.getServletContextRequest(request)
+                  .getConnectionMetaData()
+                  .getConnection()
+                  .getEndPoint()
+                  .getIdleTimeout());
       String body = new String(in.readAllBytes(), UTF_8);
       if (body.startsWith("broken")) {
         throw new IllegalStateException("planted");
@@ -109,6 +122,15 @@ class PersistentConnectionTest {
     int length = Integer.parseInt(fields.replaceAll("(?s).*Content-Length: (\\d+).*", "$1"));
     String status = fields.substring(0, fields.indexOf("\r\n"));
     return status + "|" + new String(socket.getInputStream().readNBytes(length), UTF_8);
+  }
+
+  /// Prometheus reuses a connection for five idle minutes, and does not repeat a post that fails.
+  @Test
+  void anIdleConnectionOutlastsThatOfPrometheus() throws IOException {
+    send(post("first"));
+
+    assertThat(readHead()).startsWith("HTTP/1.1 200");
+    assertThat(posts.idleTimeout).isGreaterThanOrEqualTo(Duration.ofMinutes(6));
   }
 
   @Test
