@@ -1,6 +1,7 @@
 package tocsin.server.cli.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,6 +40,17 @@ sealed interface Converted {
 
   static Converted each(Field list, Function<Field, Converted> item) {
     return new Sequence(list, list.items().stream().map(item).toList());
+  }
+
+  /// A list of `{key, value}` as a mapping.
+  static Converted pairs(Field list) {
+    var entries = new LinkedHashMap<String, Converted>();
+    for (Field pair : list.items()) {
+      var _ = pair.known("key", "value");
+      Field value = pair.get("value");
+      entries.put(pair.get("key").requiredText(), text(value, value.text()));
+    }
+    return new Mapping(list, entries);
   }
 
   /// The key for a field, in which an acronym is one word: `apiURL` becomes `api_url`.

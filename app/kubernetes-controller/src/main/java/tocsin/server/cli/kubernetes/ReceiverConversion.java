@@ -152,14 +152,11 @@ record ReceiverConversion(ReferencedValues values) {
     if (SECRETS.contains(place)) {
       return values.secret(field);
     }
-    var entries = new LinkedHashMap<String, Converted>();
     if (PAIRS.contains(place)) {
-      for (Field pair : field.items()) {
-        var _ = pair.known("key", "value");
-        Field value = pair.get("value");
-        entries.put(pair.get("key").requiredText(), Converted.text(value, value.text()));
-      }
-    } else if (MAPS.contains(place)) {
+      return Converted.pairs(field);
+    }
+    var entries = new LinkedHashMap<String, Converted>();
+    if (MAPS.contains(place)) {
       field.entries().forEach((key, value) -> entries.put(key, Converted.copy(value)));
     } else if (name.equals("proxyConnectHeader")) {
       field

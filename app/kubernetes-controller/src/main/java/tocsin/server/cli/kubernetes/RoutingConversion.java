@@ -46,6 +46,7 @@ record RoutingConversion(ReceiverConversion receivers, boolean beta) {
             switch (key) {
               case "routes" -> Converted.each(field, this::route);
               case "matchers" -> Converted.each(field, this::matcher);
+              case "labels" -> Converted.pairs(field);
               case "groupBy", "muteTimeIntervals", "activeTimeIntervals" ->
                   Converted.each(field, Converted::copy);
               default -> Converted.copy(field);
@@ -57,6 +58,7 @@ record RoutingConversion(ReceiverConversion receivers, boolean beta) {
         "repeatInterval",
         "matchers",
         "continue",
+        "labels",
         "muteTimeIntervals",
         "activeTimeIntervals",
         "routes");

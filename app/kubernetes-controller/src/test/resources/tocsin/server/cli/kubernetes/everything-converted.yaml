@@ -4,7 +4,8 @@ route:
   group_wait: 1s
   group_interval: 2m
   matchers: ['a="x\"\\\ny"', 'b=~"c|d"', 'c!=""']
-  routes: [{continue: true, mute_time_intervals: [night], active_time_intervals: [night]}]
+  labels: {owner: shop, title: "{{ .GroupLabels.job }}"}
+  routes: [{labels: {owner: db}, continue: true, mute_time_intervals: [night], active_time_intervals: [night]}]
 inhibit_rules: [{source_matchers: ['a="b"'], target_matchers: ['c!~"d"'], equal: [job]}]
 mute_time_intervals:
   - name: night

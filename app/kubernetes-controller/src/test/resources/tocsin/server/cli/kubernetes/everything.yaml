@@ -31,8 +31,9 @@ spec:
       - {name: a, value: "x\"\\\ny"}
       - {name: b, value: "c|d", regex: true}
       - {name: c, matchType: "!=", regex: true}
+    labels: [{key: owner, value: shop}, {key: title, value: "{{ .GroupLabels.job }}"}]
     routes:
-      - {receiver: "", continue: true, muteTimeIntervals: [night], activetimeintervals: [night]}
+      - {receiver: "", labels: [{key: owner, value: db}], continue: true, muteTimeIntervals: [night], activetimeintervals: [night]}
   inhibitRules:
     - {sourceMatch: [{name: a, value: b}], targetMatch: [{name: c, value: d, matchType: "!~"}], equal: [job]}
   muteTimeIntervals:
