@@ -1,6 +1,7 @@
 package tocsin.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import static tocsin.testkit.Await.eventually;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tocsin.net.FreePort;
 
 @Tag("long")
 class ClusterDemoTest {
@@ -73,11 +75,18 @@ class ClusterDemoTest {
 
   @Test
   @Timeout(180)
-  void oneMemberHasTheAlertOfTheReadmeAndNoneIsLate(@TempDir Path folder) throws Exception {
+  void oneMemberHasTheAlertOfTheReadmeOnOnlyTheGivenPortAndNoneIsLate(@TempDir Path folder)
+      throws Exception {
     Path log = folder.resolve("demo.log");
-    Process demo = start(log, "demo");
+    String address = "127.0.0.1:" + FreePort.find();
+    Process demo = start(log, "demo", "--web.listen-address", address, "--log.level=info");
     try (client) {
       await(() -> Files.readString(log), "notified pager: DiskFull");
+      assertThat(consoles(log)).containsExactly("http://" + address + "/");
+      assertThat(Files.readAllLines(log))
+          .filteredOn(line -> line.contains("Listening on"))
+          .singleElement(STRING)
+          .contains(address);
       String api = api(log);
       assertThat(get(api + "explain?filter=alertname=DiskFull"))
           .contains("Sent to")

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import tocsin.net.FreePort;
@@ -35,6 +36,10 @@ public final class Demo {
   private static final String CLUSTER = "--cluster";
   private static final String TEAMS = "--teams";
   private static final int CLUSTER_SIZE = 3;
+  private static final String LISTEN = "--web.listen-address";
+  private static final Pattern GIVEN_LOOPBACK_PORT =
+      Pattern.compile(
+          LISTEN + "[= ](?:|127\\.0\\.0\\.1|localhost|0\\.0\\.0\\.0|\\[::]):([1-9]\\d{0,4})\\b");
   private static final Pattern PER_MEMBER_FLAG =
       Pattern.compile(
           "--(storage\\.path|(web|cluster)\\.listen-address|cluster\\.peer-name)(=.*)?");
@@ -130,7 +135,9 @@ public final class Demo {
     line.add("--config.file=" + folder.resolve("alertmanager.yml"));
     line.add("--tocsin.config=" + folder.resolve("tocsin.yml"));
     line.add("--storage.path=" + folder.resolve("data-" + member));
-    line.add("--web.listen-address=" + LOOPBACK + webPorts.get(member));
+    if (givenLoopbackPort().isEmpty()) {
+      line.add(LISTEN + "=" + LOOPBACK + webPorts.get(member));
+    }
     line.add("--cluster.listen-address=" + (cluster ? LOOPBACK + meshPorts.get(member) : ""));
     if (!isGiven("--web.external-url")) {
       line.add("--web.external-url=" + url(member));
@@ -211,7 +218,20 @@ public final class Demo {
     return "http://" + LOOPBACK + webPorts.get(member);
   }
 
-  private static int firstPort() {
+  /// The demo is its own sender and receiver, on loopback. It needs no further port for that if one
+  /// of the user's addresses will do.
+  private Optional<Integer> givenLoopbackPort() {
+    return GIVEN_LOOPBACK_PORT
+        .matcher(String.join(" ", flags))
+        .results()
+        .map(found -> Integer.valueOf(found.group(1)))
+        .findFirst();
+  }
+
+  private int firstPort() {
+    if (isGiven(LISTEN)) {
+      return givenLoopbackPort().orElseGet(FreePort::find);
+    }
     try (var socket = new ServerSocket(DEFAULT_PORT, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();
     } catch (IOException _) {
