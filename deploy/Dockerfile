@@ -1,6 +1,6 @@
 # tools/image builds this without pulling an image. To build without a local JDK:
 #   docker build -f deploy/Dockerfile --build-arg TOCSIN_REVISION=$(git rev-parse HEAD) -t tocsin:$(tools/version) .
-ARG BUILDER=maven:3-eclipse-temurin-25
+ARG BUILDER=maven:3.10-eclipse-temurin-25
 
 FROM ${BUILDER} AS build
 LABEL io.tocsin.stage=build
