@@ -13,6 +13,7 @@ import tocsin.config.settings.Settings;
 import tocsin.http.Destinations;
 import tocsin.http.Network;
 import tocsin.labels.MatcherParser;
+import tocsin.metering.RequestMemory;
 
 /// The JSON Schemas of the configuration files, for editors. Each is derived on first use.
 public final class FileSchemas {
@@ -27,7 +28,10 @@ public final class FileSchemas {
 
   /// The schema of `alertmanager` or `tocsin`; empty for another name.
   public static Optional<String> of(String name) {
-    return Optional.ofNullable(BY_NAME.get(name)).map(Supplier::get);
+    // The probe parses thousands of small documents, and keeps none.
+    try (var _ = RequestMemory.uncharged()) {
+      return Optional.ofNullable(BY_NAME.get(name)).map(Supplier::get);
+    }
   }
 
   private static String alertmanager() {
