@@ -42,7 +42,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
     DIRECTORY_0_6_0,
     BACKUP_0_6_0,
     DIRECTORY_0_7_0,
-    BACKUP_0_7_0
+    BACKUP_0_7_0,
+    DIRECTORY_0_8_0,
+    BACKUP_0_8_0
   }
 
   /// What they left with [BacklogFixtureGenerator].
@@ -56,7 +58,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
     DIRECTORY_0_6_0,
     BACKUP_0_6_0,
     DIRECTORY_0_7_0,
-    BACKUP_0_7_0
+    BACKUP_0_7_0,
+    DIRECTORY_0_8_0,
+    BACKUP_0_8_0
   }
 
   /// The two forms in which each recording is kept.
@@ -85,6 +89,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
       case BACKUP_0_6_0 -> restore("0.6.0-backlog", into);
       case DIRECTORY_0_7_0 -> unzip("data-0.7.0-backlog.zip", into);
       case BACKUP_0_7_0 -> restore("0.7.0-backlog", into);
+      case DIRECTORY_0_8_0 -> unzip("data-0.8.0-backlog.zip", into);
+      case BACKUP_0_8_0 -> restore("0.8.0-backlog", into);
     };
   }
 
@@ -103,6 +109,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
       case BACKUP_0_6_0 -> restore("0.6.0", into);
       case DIRECTORY_0_7_0 -> unzip("data-0.7.0.zip", into);
       case BACKUP_0_7_0 -> restore("0.7.0", into);
+      case DIRECTORY_0_8_0 -> unzip("data-0.8.0.zip", into);
+      case BACKUP_0_8_0 -> restore("0.8.0", into);
     };
   }
 

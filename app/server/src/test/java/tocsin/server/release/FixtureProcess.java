@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ final class FixtureProcess {
   private final Path directory;
   private final List<String> command;
   private Process process;
+  private Optional<String> session = Optional.empty();
 
   FixtureProcess(Path directory, String... command) {
     this.directory = directory;
@@ -106,6 +108,11 @@ final class FixtureProcess {
 
   void kill() throws InterruptedException {
     process.destroyForcibly().waitFor();
+  }
+
+  /// Sends a cookie with all later requests.
+  void logIn(String cookie) {
+    session = Optional.of(cookie);
   }
 
   String url() {
@@ -253,7 +260,9 @@ final class FixtureProcess {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create(url() + path)).timeout(Duration.ofMinutes(1));
+    var request = HttpRequest.newBuilder(URI.create(url() + path)).timeout(Duration.ofMinutes(1));
+    session.ifPresent(cookie -> request.header("Cookie", cookie));
+    return request;
   }
 
   private String send(HttpRequest.Builder request) throws Exception {

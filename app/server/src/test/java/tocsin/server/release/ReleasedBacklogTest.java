@@ -60,7 +60,9 @@ final class ReleasedBacklogTest {
           DIRECTORY_0_6_0,
           BACKUP_0_6_0,
           DIRECTORY_0_7_0,
-          BACKUP_0_7_0 ->
+          BACKUP_0_7_0,
+          DIRECTORY_0_8_0,
+          BACKUP_0_8_0 ->
           assertLedger();
     }
   }

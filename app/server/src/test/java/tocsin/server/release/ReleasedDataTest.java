@@ -121,6 +121,17 @@ final class ReleasedDataTest {
   /// [ReleasedVariablesTest] has its entries.
   private static final List<String> MAPS_OF_0_7_0 = List.of("label-variables");
 
+  /// [ReleasedIncidentsTest] has their entries.
+  private static final List<String> MAPS_OF_0_8_0 =
+      List.of(
+          "absences",
+          "cycle-choices",
+          "ended-sessions",
+          "form-submissions",
+          "notes",
+          "retirements",
+          "taken-groups");
+
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final DiskThread disk = new DiskThread("disk");
   private final Set<String> openedMaps = new HashSet<>();
@@ -172,6 +183,15 @@ final class ReleasedDataTest {
               .flatMap(List::stream);
       case DIRECTORY_0_7_0, BACKUP_0_7_0 ->
           Stream.of(MAPS_OF_0_3_0, MAPS_OF_0_4_0, MAPS_OF_0_5_0, MAPS_OF_0_6_0, MAPS_OF_0_7_0)
+              .flatMap(List::stream);
+      case DIRECTORY_0_8_0, BACKUP_0_8_0 ->
+          Stream.of(
+                  MAPS_OF_0_3_0,
+                  MAPS_OF_0_4_0,
+                  MAPS_OF_0_5_0,
+                  MAPS_OF_0_6_0,
+                  MAPS_OF_0_7_0,
+                  MAPS_OF_0_8_0)
               .flatMap(List::stream);
     };
   }

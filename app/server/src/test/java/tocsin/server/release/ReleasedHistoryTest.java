@@ -48,10 +48,11 @@ final class ReleasedHistoryTest {
                 List.of(2, 5, 9, 9, 11, 17),
                 List.of(3, 4, 8, 8, 10, 16),
                 List.of(2, 4, 8, 8, 11, 17),
-                List.of(2, 3, 7, 7, 9, 16)));
+                List.of(2, 3, 7, 7, 9, 16),
+                List.of(2, 4, 8, 8, 10, 16)));
     assertThat(details(Event.Kind.EXPIRED))
         .map(each -> fixture.second(((Detail.Expired) each).lastRefresh()))
-        .containsExactly(recording.byRelease(3, 2, 2, 1));
+        .containsExactly(recording.byRelease(3, 2, 2, 1, 2));
     assertThat(details(Event.Kind.HELD))
         .contains(new Detail.LeaseHeld("peer"), new Detail.IncidentOpen(1));
     assertThat(details(Event.Kind.CLAIMED))
@@ -100,8 +101,9 @@ final class ReleasedHistoryTest {
                 0));
     assertThat(details(Event.Kind.HELD))
         .contains(new Detail.Held(Reason.SENT, "the alarm was cancelled"));
+    // Both are polled at once.
     assertThat(details(Event.Kind.FAILED))
-        .containsExactly(
+        .containsExactlyInAnyOrder(
             new Detail.Held(Reason.NOT_ANSWERED, "the call was not answered (busy)"),
             new Detail.Held(Reason.NOT_DELIVERED, "the SMS was not delivered (undelivered)"));
   }
@@ -109,7 +111,7 @@ final class ReleasedHistoryTest {
   @Test
   void inhibitedAndSkippedIncidentsKeepTheirDetails() throws IOException {
     open("-lag");
-    Instant start = fixture.origin().plusSeconds(recording.byRelease(21, 20, 21, 20));
+    Instant start = fixture.origin().plusSeconds(recording.byRelease(21, 20, 21, 20, 20));
 
     assertThat(details(Event.Kind.INHIBITED))
         .contains(

@@ -112,7 +112,7 @@ final class ReleasedLagTest {
         .extracting(lag -> lag.since().map(fixture::second), lag -> fixture.second(lag.updatedAt()))
         .containsExactly(
             tuple(Optional.of(10), 45),
-            tuple(Optional.empty(), recording.byRelease(110, 111, 110, 110)));
+            tuple(Optional.empty(), recording.byRelease(110, 111, 110, 110, 110)));
   }
 
   @Test
@@ -128,6 +128,7 @@ final class ReleasedLagTest {
                 Labels.of("alertname", "SecondSource"),
                 recording.byRelease(
                     List.of("0 to 116", "114 to 116"),
+                    List.of("0 to 116"),
                     List.of("0 to 116"),
                     List.of("0 to 116"),
                     List.of("0 to 116"))));
@@ -154,7 +155,7 @@ final class ReleasedLagTest {
             each -> fixture.span(each.startsAt(), each.until()), ExemptionSchema.Exemption::routes)
         .containsExactly(
             tuple(
-                "20 to " + recording.byRelease(174, 174, 176, 174),
+                "20 to " + recording.byRelease(174, 174, 176, 174, 174),
                 List.of("{}/{alertname=\"Exempt\"}/0")));
   }
 

@@ -31,7 +31,8 @@ import tocsin.server.release.DataFixture.Form;
 /// The copy that a release made with `--config.keep-last-valid` starts a member whose files are
 /// invalid.
 @ParameterizedClass
-@ValueSource(strings = {"0.5.0-last-valid", "0.6.0-last-valid", "0.7.0-last-valid"})
+@ValueSource(
+    strings = {"0.5.0-last-valid", "0.6.0-last-valid", "0.7.0-last-valid", "0.8.0-last-valid"})
 final class ReleasedLastValidTest {
   private static final List<String> COPIES =
       List.of("last-valid-config/files.json", "last-valid-config/web.json");

@@ -25,6 +25,8 @@ final class ReleasedMapsTest {
       List.of("", "-backlog", "-lag", "-on-call", "-history", "-mail", "-sources", "-recovery");
   private static final List<String> OF_0_7_0 =
       Stream.concat(OF_0_6_0.stream(), Stream.of("-variables")).toList();
+  private static final List<String> OF_0_8_0 =
+      Stream.concat(OF_0_7_0.stream(), Stream.of("-incidents")).toList();
 
   @ParameterizedTest
   @EnumSource
@@ -32,7 +34,7 @@ final class ReleasedMapsTest {
       Recording recording, @TempDir Path folder) throws IOException {
     var released = new TreeSet<String>();
     var filled = new TreeSet<String>();
-    for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0)) {
+    for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0, OF_0_8_0)) {
       Path into = Files.createDirectory(folder.resolve("fixture" + suffix));
       Path state = recording.extract(suffix, into).data().resolve("state");
       // The release has left a directory for each of its maps, even an empty one.
@@ -47,7 +49,7 @@ final class ReleasedMapsTest {
         }
       }
     }
-    assertThat(released).hasSize(recording.byRelease(39, 40, 41, 42));
+    assertThat(released).hasSize(recording.byRelease(39, 40, 41, 42, 49));
     assertThat(filled).containsExactlyElementsOf(released);
   }
 }

@@ -60,9 +60,9 @@ final class ReleasedOnCallTest {
 
   ReleasedOnCallTest(Recording recording) {
     this.recording = recording;
-    this.configured = recording.byRelease(2, 1, 2, 1);
-    this.firstFlush = recording.byRelease(4, 2, 4, 2);
-    this.pinged = recording.byRelease(11, 8, 11, 8);
+    this.configured = recording.byRelease(2, 1, 2, 1, 2);
+    this.firstFlush = recording.byRelease(4, 2, 4, 2, 3);
+    this.pinged = recording.byRelease(11, 8, 11, 8, 9);
   }
 
   @BeforeParameterizedClassInvocation
@@ -72,6 +72,7 @@ final class ReleasedOnCallTest {
 
   @Test
   void oneOverrideAppliesAndAnotherIsDeleted() throws IOException {
+    int overridden = recording.byRelease(2, 1, 2, 1, 1);
     assertThat(fixture.entries(new OverrideSchema()))
         .hasSize(2)
         .allSatisfy((id, each) -> {
@@ -79,33 +80,39 @@ final class ReleasedOnCallTest {
               .containsExactly(id, "database", "ana", "in Zürich");
           assertThat(List.of(each.createdAt(), each.startsAt(), each.endsAt()))
               .map(fixture::second)
-              .containsExactly(configured, configured, 480);
+              .containsExactly(overridden, overridden, 480);
         })
         .extractingByKeys(
             recording.byRelease(
                 "33ef45fa-ff59-4b05-846d-765b36fb25f0",
                 "5e861e57-7644-4a6f-b8e5-aa04a632ad52",
                 "18bedcfd-7f55-41b8-ac0a-6f5fdde79fdb",
-                "1ff7cf0d-325b-4777-b92f-da835ea48a7f"),
+                "1ff7cf0d-325b-4777-b92f-da835ea48a7f",
+                "ccc3c892-705f-4a0b-9bad-bf0fe527adca"),
             recording.byRelease(
                 "a4bf56b9-8276-4311-9ade-6eabbf9da68c",
                 "3b1a1db7-1875-4dda-bbbc-92059f6efedd",
                 "cc6e5eac-e8e6-4eb8-ad22-7e9ad71f50f5",
-                "74a68805-0733-40cb-8004-d7bb3356a75a"))
+                "74a68805-0733-40cb-8004-d7bb3356a75a",
+                "c1385b39-9ae8-4879-bbf1-80adf1121a7b"))
         .extracting(
             ShiftOverride::add,
             ShiftOverride::remove,
             each -> each.deletedAt().map(fixture::second))
         .containsExactly(
             tuple(Optional.of("ben"), Optional.of("ana"), Optional.empty()),
-            tuple(Optional.of("dee"), Optional.empty(), Optional.of(configured)));
+            tuple(Optional.of("dee"), Optional.empty(), Optional.of(overridden)));
   }
 
   @Test
   void calendarsHaveTheirEventsAndWarnings() throws IOException {
     String skipped =
         recording.byRelease(
-            "20270101T063833Z", "20270102T025237Z", "20270104T073415Z", "20270105T203627Z");
+            "20270101T063833Z",
+            "20270102T025237Z",
+            "20270104T073415Z",
+            "20270105T203627Z",
+            "20270108T232331Z");
     var content =
         new CalendarSchema.Content(
             Instant.parse(
@@ -113,7 +120,8 @@ final class ReleasedOnCallTest {
                     "2028-01-03T00:00:00Z",
                     "2028-01-04T00:00:00Z",
                     "2028-01-06T00:00:00Z",
-                    "2028-01-07T00:00:00Z")),
+                    "2028-01-07T00:00:00Z",
+                    "2028-01-10T00:00:00Z")),
             List.of(
                 new CalendarEvent(at(-3600), at(600), "cy", List.of()),
                 new CalendarEvent(at(600), at(7200), "Zürich", List.of("dee@example.org"))),
@@ -134,23 +142,27 @@ final class ReleasedOnCallTest {
             FetchSchema.Fetch::settings,
             FetchSchema.Fetch::failure)
         .containsExactly(
-            recording.byRelease(3, 2, 3, 2),
-            recording.byRelease(-799149250, 1330546419, -149212548, 207024796),
+            recording.byRelease(3, 2, 3, 2, 2),
+            recording.byRelease(-799149250, 1330546419, -149212548, 207024796, 781141384),
             Optional.empty());
     assertThat(fetches.get("network").failure().orElseThrow())
         .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
         .containsExactly(
-            recording.byRelease(13, 12, 13, 12), "the server responded with status 503");
+            recording.byRelease(13, 12, 13, 12, 13), "the server responded with status 503");
   }
 
   @Test
   void everyScheduleWasAnnounced() throws IOException {
+    int checked = recording.byRelease(16, 15, 16, 15, 16);
     assertThat(fixture.entries(new AnnouncedSchema()))
         .hasSize(4)
         .extractingByKeys("database", "network", "storage", "bank/vault")
-        .allMatch(each -> fixture.second(each.at()) == recording.byRelease(16, 15, 16, 15))
-        .flatExtracting(AnnouncedSchema.Entry::people)
-        .containsExactly("ben", "cy", "cy", "eve");
+        .extracting(AnnouncedSchema.Entry::people, each -> fixture.second(each.at()))
+        .containsExactly(
+            tuple(Set.of("ben"), checked),
+            tuple(Set.of("cy"), checked),
+            tuple(Set.of("cy"), checked),
+            tuple(Set.of("eve"), recording.byRelease(16, 15, 16, 15, 3)));
   }
 
   @Test
@@ -189,7 +201,7 @@ final class ReleasedOnCallTest {
     assertThat(open.sender()).isEqualTo("fixture");
     assertThat(List.of(open.newestStart(), open.at()))
         .map(fixture::second)
-        .containsExactly(firstFlush, recording.byRelease(5, 2, 4, 2));
+        .containsExactly(firstFlush, recording.byRelease(5, 2, 4, 2, 3));
     assertThat(open.groups())
         .containsOnly(entry("{}/{alertname=\"Network\"}:{alertname=\"Network\"}", Set.of(NETWORK)));
   }
@@ -236,7 +248,7 @@ final class ReleasedOnCallTest {
     try (ResumedMember member = resume(name, DOWNTIME)) {
       member.run(Map.of(), 660);
 
-      assertThat(member.notifications())
+      assertThat(afterMissedCall(member))
           .extracting(ReleasedOnCallTest::describe, each -> fixture.second(each.now()))
           .containsExactly(
               tuple("lead: Database", firstFlush + 300),
@@ -244,7 +256,7 @@ final class ReleasedOnCallTest {
               tuple("ana: Database", 480),
               tuple("pager: TocsinHeartbeatMissing waiting", configured + 540 + 2),
               tuple("dee: Network", 600),
-              tuple("pager: TocsinOnCallChanged", recording.byRelease(604, 603, 604, 604)));
+              tuple("pager: TocsinOnCallChanged", recording.byRelease(604, 603, 604, 604, 604)));
     }
   }
 
@@ -268,7 +280,7 @@ final class ReleasedOnCallTest {
       member.report("ringing", new FollowUp.Ended(Receipt.State.NOT_ANSWERED, "no answer"));
       member.run(Map.of(), 150);
 
-      assertThat(member.notifications())
+      assertThat(afterMissedCall(member))
           .map(ReleasedOnCallTest::describe)
           .containsExactly("cy: Network");
     }
@@ -287,6 +299,17 @@ final class ReleasedOnCallTest {
       assertThat(reply).isCompletedWithValue(Replies.Result.ACKNOWLEDGED);
       assertThat(member.pages("Network")).isEmpty();
     }
+  }
+
+  /// From 0.8.0 on, a missed call to a route's receiver is stored as undelivered, so the first
+  /// flush repeats it. Returns the notifications after that one.
+  private List<Notification> afterMissedCall(ResumedMember member) {
+    List<Notification> all = member.notifications();
+    if (recording.compareTo(Recording.DIRECTORY_0_8_0) < 0) {
+      return all;
+    }
+    assertThat(describe(all.getFirst())).isEqualTo("phones: Phones");
+    return all.subList(1, all.size());
   }
 
   private static ResumedMember resume(String name, Duration downtime) throws IOException {

@@ -59,7 +59,8 @@ final class ReleasedRecoveryTest {
   /// fixture.
   private Instant backup() {
     return Instant.parse(
-        recording.byRelease("", "", "2027-01-04T05:39:16Z", "2027-01-05T18:39:00Z"));
+        recording.byRelease(
+            "", "", "2027-01-04T05:39:16Z", "2027-01-05T18:39:00Z", "2027-01-08T21:21:53Z"));
   }
 
   /// The marker of a restored fixture is that of this version's restore.
@@ -75,7 +76,7 @@ final class ReleasedRecoveryTest {
 
   @Test
   void theSecondPeriodOfUptimeBeganWithTheRestore() throws IOException {
-    int firstStart = recording.byRelease(0, 0, 8, 3);
+    int firstStart = recording.byRelease(0, 0, 8, 3, 2);
     assertThat(new TreeMap<>(fixture.entries(new UptimeSchema())).entrySet())
         .extracting(
             each -> fixture.second(each.getKey()),
@@ -84,8 +85,8 @@ final class ReleasedRecoveryTest {
         .containsExactly(
             tuple(firstStart, firstStart, Optional.empty()),
             tuple(
-                recording.byRelease(0, 0, 32, 13),
-                recording.byRelease(0, 0, 156, 135),
+                recording.byRelease(0, 0, 32, 13, 10),
+                recording.byRelease(0, 0, 156, 135, 130),
                 Optional.of(backup())));
   }
 
