@@ -44,6 +44,8 @@ on_call:
       notices: {problems: false}
   heartbeats:
     backup: {timeout: 1s, labels: {team: a}}
+event_senders:
+  uptime: {routing_key: token-of-web.yml}
 outbox:
   receivers:
     pager: {escalations: [{schedule: primary, after: 0s}]}

@@ -31,12 +31,20 @@ problems:
     - TocsinPeerLost
     - TocsinReceiverFailing
     - TocsinReloadRefused
+    - TocsinRetentionTooShort
     - TocsinRuleFailing
     - TocsinRulesRemoved
     - TocsinSamplesStopped
+    - TocsinSeriesWithoutSource
     - TocsinSourceSilent
+    - TocsinSourcesMerged
     - TocsinStateLost
+    - TocsinTeamConfigRejected
+    - TocsinTeamLimitReached
+    - TocsinTooManySources
     - TocsinWatchdogExpired
+event_senders:
+  a: {routing_key: 0123456789abcdef0123456789abcdef}
 silences:
   policy: {}
   notices: {}

@@ -29,7 +29,7 @@ record ProblemFeatures(Duration timeout) {
       assertThat(get(member, "/api/tocsin/v1/history?event=received").findValuesAsText("alertName"))
           .as("the alerts in the history of %s", member.name())
           .contains(OnCallFeatures.ALERT)
-          .noneMatch(name -> name.startsWith("Tocsin"));
+          .noneMatch(name -> name.startsWith("Tocsin") && !name.equals(IncidentFeatures.PAGE));
     }
   }
 

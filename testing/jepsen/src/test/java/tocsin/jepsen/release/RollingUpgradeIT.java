@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +63,7 @@ final class RollingUpgradeIT {
       new OnCallFeatures(
           TIMEOUT, List.of("Released", "Mixed", "Restarted", "Upgraded", "RolledBack"));
   private final SourceFeatures sources = new SourceFeatures(TIMEOUT);
+  private final IncidentFeatures incidents = new IncidentFeatures();
   private final ProblemFeatures problems = new ProblemFeatures(TIMEOUT);
   @AutoClose private final DeferredMail mail = new DeferredMail(TIMEOUT);
 
@@ -123,6 +123,7 @@ final class RollingUpgradeIT {
             onCall.settings()
                 + SourceFeatures.SETTINGS
                 + ProblemFeatures.SETTINGS
+                + IncidentFeatures.SETTINGS
                 + DeferredMail.LAYOUT);
     Path perSource = Files.writeString(folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES);
     return new Product.Upgraded(
@@ -207,6 +208,7 @@ final class RollingUpgradeIT {
       silenced.add(muted);
       onCall.write(member, name);
       paged.add(OnCallFeatures.ALERT);
+      paged.addAll(incidents.write(member, name));
     }
     Waiting.until(
         phase + " alerts are replicated and delivered",
@@ -215,12 +217,16 @@ final class RollingUpgradeIT {
           cluster.members().forEach(this::assertState);
           return paged.stream().allMatch(name -> sink.notificationCount(name, "firing") > 0);
         });
+    for (int i = 0; i < 2; i++) {
+      incidents.respond(cluster.member(i), phase + i);
+    }
     onCall.awaitPages(cluster, sink);
     added.exchange(phase, cluster, paged.size() + mail.alerts().size());
     sources.assertRulesRun(cluster, start);
     mail.awaitRetries();
     problems.assertNone(cluster);
     for (Member member : cluster.members()) {
+      assertState(member);
       assertRulesRun(member, start);
       assertThat(Http.get(member.uri("/metrics")).required().body().lines())
           .filteredOn(line ->
@@ -272,10 +278,15 @@ final class RollingUpgradeIT {
   }
 
   private void assertState(Member member) {
+    var firing = new ArrayList<>(paged);
+    // One alert has paged everybody on call.
+    firing.removeIf(OnCallFeatures.ALERT::equals);
+    firing.add(OnCallFeatures.ALERT);
+    firing.addAll(mail.alerts());
     assertThat(values(member, "/api/v2/alerts?silenced=false", "alertname"))
-        .containsExactlyInAnyOrderElementsOf(
-            Stream.concat(paged.stream().distinct(), mail.alerts().stream()).toList());
+        .containsExactlyInAnyOrderElementsOf(firing);
     onCall.assertState(member);
+    incidents.assertState(member);
     assertThat(values(member, "/api/v2/alerts?active=false", "alertname"))
         .containsExactlyInAnyOrderElementsOf(silenced);
     assertThat(values(member, "/api/v2/silences", "comment"))

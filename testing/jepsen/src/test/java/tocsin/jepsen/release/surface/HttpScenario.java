@@ -47,6 +47,8 @@ final class HttpScenario {
     actions(
         member.call("GET /api/v2/alerts?filter=alertname=Delivered").at("/0/fingerprint").asText());
     sources();
+    incidents();
+    events();
     errors();
     removals();
   }
@@ -175,6 +177,7 @@ final class HttpScenario {
   }
 
   private void heartbeats() {
+    member.call("POST " + OWN + "/heartbeats/backup/fail");
     for (String method : List.of("GET", "POST", "PUT", "PATCH")) {
       member.call(method + " " + OWN + "/heartbeats/backup/ping");
       member.call(method + " /v2/heartbeats/backup/ping");
@@ -351,7 +354,10 @@ final class HttpScenario {
             "{\"from\": \"{earlier}\", \"to\": \"{now}\", \"compare\": true}");
     member.set("replay", job.path("id").asText());
     member.await(OWN + "/replay/{replay}", "\"report\"");
-    member.get(OWN + "/replay", OWN + "/replay/{replay}/report.html");
+    member.get(OWN + "/replay");
+    for (String format : List.of("html", "md", "txt")) {
+      member.get(OWN + "/replay/{replay}/report." + format);
+    }
   }
 
   private void history() {
@@ -371,6 +377,9 @@ final class HttpScenario {
         OWN + "/explain?filter=alertname=Kep",
         OWN + "/history/events",
         OWN + "/history/export",
+        OWN + "/history/export?format=csv",
+        OWN + "/history/timeline?filter=alertname=Delivered",
+        "/timeline?filter=alertname=Delivered",
         "/explain",
         "/noise");
     member.call("POST " + OWN + "/backup");
@@ -489,6 +498,45 @@ final class HttpScenario {
       member.form("POST " + path, "createdBy=a&comment=b&duration=1h");
     }
     member.form("POST " + OWN + "/slack/actions", "payload=unsigned");
+  }
+
+  private void incidents() {
+    String subject = "\"fingerprint\": \"{fingerprint}\", \"createdBy\": \"a\"";
+    member.json("POST " + OWN + "/acks", "{" + subject + ", \"group\": true}");
+    member.json("POST " + OWN + "/notes", "{" + subject + ", \"text\": \"b\"}");
+    member.json(
+        "POST " + OWN + "/pages",
+        "{" + subject + ", \"receiver\": \"accepting\", \"note\": \"b\"}");
+    member.form("POST /respond", "alert={fingerprint}&createdBy=a&text=c");
+    member.get(
+        OWN + "/notes",
+        OWN + "/pages",
+        OWN + "/schedules/primary/open",
+        "/respond?alert={fingerprint}");
+    for (String file : List.of("alertmanager", "tocsin")) {
+      member.read("/api/schemas/" + file + ".json");
+    }
+  }
+
+  /// The sender's key is the token that every request has.
+  private void events() {
+    member.json(
+        "POST /v2/enqueue",
+        """
+        {"routing_key": "token-of-web.yml", "event_action": "trigger", "dedup_key": "shop",
+         "payload": {"summary": "a", "source": "b", "severity": "critical"}}
+        """);
+    member.json("POST /v2/enqueue", "{}");
+    member.json(
+        "POST " + OWN + "/events",
+        """
+        {"alerts": [{"status": "firing", "labels": {"alertname": "ShopDown"}}]}
+        """);
+    JsonNode alerts = member.call("GET /api/v2/alerts?filter=event_sender=uptime");
+    member.set("event", alerts.at("/0/fingerprint").asText());
+    member.json("POST " + OWN + "/events/{event}/resolve", "{\"createdBy\": \"a\"}");
+    member.set("event", alerts.at("/1/fingerprint").asText());
+    member.form("POST /alerts/{event}/resolution", "createdBy=a");
   }
 
   private void errors() {

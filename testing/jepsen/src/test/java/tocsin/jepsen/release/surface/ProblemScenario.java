@@ -62,6 +62,10 @@ final class ProblemScenario {
       new PayloadSurface(payloads)
           .alert("TocsinReceiverFailing" + (copy.isEmpty() ? "" : ", copy " + copy), alert);
     }
+    member.set("problem", member.call("GET " + PROBLEMS).findValuesAsText("id").getFirst());
+    member.call("POST " + PROBLEMS + "/{problem}/retire");
+    // It is gone by now.
+    member.form("POST /banner", "id={problem}");
   }
 
   /// Waits for a problem of each kind. Its subject has the labels of its alert, except the name and
