@@ -1,6 +1,5 @@
 package tocsin.incident;
 
-import com.google.common.base.Suppliers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,20 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
+import tocsin.duration.Instants;
+import tocsin.incident.JoiningAlerts.Joining;
 import tocsin.incident.continuity.NewIncident;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.loop.EventLoop.Timer;
 import tocsin.oncall.Chain;
@@ -48,6 +48,7 @@ public final class Escalations {
   private final StepTimers timers;
   private final Acknowledgements acks;
   private final EventLoop loop;
+  private final JoiningAlerts joining = new JoiningAlerts();
   private final Map<IncidentKey, Watch> watches = new HashMap<>();
   private final Set<Fingerprint> changedAlerts = new HashSet<>();
   private final Set<String> changedSchedules = new HashSet<>();
@@ -55,6 +56,16 @@ public final class Escalations {
   private volatile ReceiverGraph reach;
   private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
   private @Nullable Consumer<String> flush;
+
+  /// The alerts of a group that share a chain.
+  ///
+  /// @param kind from [ReceiverGraph#kindOf]
+  /// @param taker who has taken the group, if the alerts wait to be covered
+  private record Run(Instant start, Optional<Labels> kind, Optional<String> taker) {
+    Run(Instant start, Optional<Labels> kind) {
+      this(start, kind, Optional.empty());
+    }
+  }
 
   /// One time at which a receiver is due, for the alerts that have one start.
   private record Due(Instant start, String receiver, Instant at) {}
@@ -69,9 +80,9 @@ public final class Escalations {
     Set<Due> flushed = new HashSet<>();
     Set<String> schedules = Set.of();
 
-    /// The starts whose steps and fallbacks have all failed, until somebody is reached. A handoff
+    /// The runs whose steps and fallbacks have all failed, until somebody is reached. A handoff
     /// alone does not end that.
-    final Set<Instant> failed = new HashSet<>();
+    final Set<Run> failed = new HashSet<>();
 
     @Nullable Timer timer;
   }
@@ -129,11 +140,13 @@ public final class Escalations {
     var key = new IncidentKey(flushed.group(), flushed.receiver());
     timers
         .flushed(flushed)
-        .ifPresent(start ->
-            watches
-                .computeIfAbsent(key, _ -> new Watch())
-                .flushed
-                .addAll(due(start, pages(key, start), loop.now())));
+        .ifPresent(start -> {
+          Watch watch = watches.computeIfAbsent(key, _ -> new Watch());
+          for (Run run :
+              flushed.firing().stream().map(id -> run(key, id, start)).distinct().toList()) {
+            watch.flushed.addAll(due(run.start(), chain(key, run).pages(), loop.now()));
+          }
+        });
     refused(key);
   }
 
@@ -173,9 +186,9 @@ public final class Escalations {
     timers.stop(key, old);
   }
 
-  /// The chain of a group's alerts that have this start.
-  public Chain chain(String group, String receiver, Instant start) {
-    return chain(new IncidentKey(group, receiver), start);
+  /// The chain of an alert of a group, if its steps have this start.
+  public Chain chain(String group, String receiver, Labels alert, Instant start) {
+    return chain(new IncidentKey(group, receiver), new Run(start, reach.kindOf(alert)));
   }
 
   /// By receiver, the unacknowledged alerts for which every step and fallback has failed.
@@ -187,7 +200,7 @@ public final class Escalations {
       if (!watch.failed.isEmpty() && hasGroup.test(key.group(), key.receiver())) {
         firing(key)
             .filter(
-                alert -> start(key, alert.fingerprint()).filter(watch.failed::contains).isPresent())
+                alert -> run(key, alert.fingerprint()).filter(watch.failed::contains).isPresent())
             .forEach(
                 alert -> failed.computeIfAbsent(key.receiver(), _ -> new HashSet<>()).add(alert));
       }
@@ -243,8 +256,7 @@ public final class Escalations {
   /// When an alert's steps started or, if it is acknowledged, will start again. Empty until a flush
   /// has had it unmuted.
   public Optional<Instant> start(IncidentKey key, Fingerprint alert) {
-    return Optional.ofNullable(timers.since(key).get(alert))
-        .map(since -> timers.start(alert, since));
+    return run(key, alert).map(Run::start);
   }
 
   /// When the steps of a group's alerts would have started without any acknowledgement.
@@ -252,33 +264,62 @@ public final class Escalations {
     return timers.since(key);
   }
 
-  private Chain chain(IncidentKey key, Instant start) {
-    return reach.of(key.receiver(), start, loop.now(), deliveries.apply(key.group()));
+  JoiningAlerts joining() {
+    return joining;
   }
 
-  private List<Page> pages(IncidentKey key, Instant start) {
-    return chain(key, start).pages();
+  private Optional<Run> run(IncidentKey key, Fingerprint id) {
+    return Optional.ofNullable(timers.since(key).get(id)).map(since -> run(key, id, since));
+  }
+
+  /// A joining alert that has inherited its timer is first delivered, like one that has not.
+  private Run run(IncidentKey key, Fingerprint id, Instant since) {
+    Optional<Alert> alert = acks.alert(id);
+    Optional<Joining> awaited = joining.awaited(key, id);
+    Instant from =
+        awaited
+            .filter(_ -> alert.filter(found -> since.isBefore(found.startsAt())).isPresent())
+            .map(each -> Instants.earlier(each.at(), since.plus(Taking.WINDOW)))
+            .orElse(since);
+    return new Run(
+        timers.start(id, from),
+        alert.flatMap(found -> reach.kindOf(found.labels())),
+        awaited.map(Joining::by));
+  }
+
+  private Chain chain(IncidentKey key, Run run) {
+    Function<Instant, Chain> from =
+        start -> reach.of(key.receiver(), run.kind(), start, loop.now(), deliveries(key));
+    Chain chain = from.apply(run.start());
+    return run.taker()
+        .map(taker -> chain.alsoAtOnce(page -> reach.isFor(page, taker), run.start(), from))
+        .orElse(chain);
+  }
+
+  private Deliveries deliveries(IncidentKey key) {
+    return deliveries.apply(key.group());
   }
 
   private Function<Alert, List<Page>> duePages(IncidentKey key) {
     Instant now = loop.now();
-    var byStart = new HashMap<Instant, List<Page>>();
-    Supplier<List<Page>> firstStep =
-        Suppliers.memoize(() -> reach.of(key.receiver(), now).due(now));
-    return alert ->
-        start(key, alert.fingerprint())
-            .filter(start -> !alert.isResolved(now) && !start.isAfter(now))
-            .map(start ->
-                byStart.computeIfAbsent(
-                    start,
-                    _ ->
-                        chain(key, start).due(now).stream()
-                            .sorted(Comparator.comparing(Page::servedFrom).reversed())
-                            .toList()))
-            .orElseGet(() -> isNewsForFirstStep(alert) ? firstStep.get() : List.of());
+    var byRun = new HashMap<Run, List<Page>>();
+    return alert -> {
+      Optional<Run> started =
+          run(key, alert.fingerprint())
+              .filter(run -> !alert.isResolved(now) && !run.start().isAfter(now));
+      if (started.isEmpty() && !isNewsForFirstStep(alert)) {
+        return List.of();
+      }
+      return byRun.computeIfAbsent(
+          started.orElseGet(() -> new Run(now, reach.kindOf(alert.labels()))),
+          run ->
+              chain(key, run).due(now).stream()
+                  .sorted(Comparator.comparing(Page::servedFrom).reversed())
+                  .toList());
+    };
   }
 
-  /// An alert that joins a taken group is still sent as new, to those who would get it at once.
+  /// One delivery covers a joining alert. The rest of the first step must still get it.
   private boolean isNewsForFirstStep(Alert alert) {
     return !alert.isResolved(loop.now())
         && acks.of(alert).filter(Acknowledgement::isJoined).isPresent();
@@ -287,38 +328,38 @@ public final class Escalations {
   /// The last time at which a step was due for a receiver. A notification from before then must be
   /// repeated.
   ///
-  /// Only the oldest alert sets the pace of repeated steps, or a group would be repeated once for
-  /// each of its alerts. A step at the very start repeats nothing: it is the first notification,
-  /// even if members have disagreed about its time.
+  /// Only the oldest alert for the receiver sets the pace of repeated steps, or a group would be
+  /// repeated once for each of its alerts. A step at the very start repeats nothing: it is the
+  /// first notification, even if members have disagreed about its time.
   ///
   /// @param alerts the unmuted firing alerts
   public Optional<Instant> lastStep(
       IncidentKey key, String receiver, Collection<Fingerprint> alerts) {
     Instant now = loop.now();
     Map<Fingerprint, Instant> since = timers.since(key);
-    var sinceByStart = new TreeMap<Instant, Instant>();
+    var sinceByRun = new HashMap<Run, Instant>();
     for (Fingerprint alert : alerts) {
       Instant first = since.get(alert);
       if (first != null) {
-        sinceByStart.put(timers.start(alert, first), first);
+        sinceByRun.put(run(key, alert, first), first);
       }
     }
     var times = new TreeSet<Instant>();
-    sinceByStart
-        .headMap(now, true)
-        .forEach((start, first) -> {
-          for (Page page : pages(key, start)) {
-            page.latest(now)
-                .filter(_ -> page.receiver().equals(receiver))
-                .filter(_ -> !(page.cause() instanceof Page.Routed) || reach.isFirstStep(receiver))
-                .map(latest ->
-                    start.equals(sinceByStart.firstKey()) && latest.isAfter(page.first())
-                        ? latest
-                        : page.servedFrom())
-                .filter(first::isBefore)
-                .ifPresent(times::add);
-          }
-        });
+    Instant oldest = null;
+    for (Run run : sinceByRun.keySet().stream().sorted(Comparator.comparing(Run::start)).toList()) {
+      for (Page page : run.start().isAfter(now) ? List.<Page>of() : chain(key, run).pages()) {
+        if (!page.receiver().equals(receiver)
+            || (page.cause() instanceof Page.Routed && !reach.isFirstStep(receiver))) {
+          continue;
+        }
+        oldest = oldest == null ? run.start() : oldest;
+        boolean setsPace = run.start().equals(oldest);
+        page.latest(now)
+            .map(latest -> setsPace && latest.isAfter(page.first()) ? latest : page.servedFrom())
+            .filter(sinceByRun.getOrDefault(run, now)::isBefore)
+            .ifPresent(times::add);
+      }
+    }
     return times.isEmpty() ? Optional.empty() : Optional.of(times.last());
   }
 
@@ -374,27 +415,27 @@ public final class Escalations {
   /// Flushes the group if a page has become due, and waits for the next page or handoff.
   private void check(IncidentKey key, Watch watch) {
     Instant now = loop.now();
-    var starts = new HashSet<Instant>();
-    timers.since(key).forEach((alert, since) -> starts.add(timers.start(alert, since)));
-    if (starts.isEmpty() || !escalates(key.receiver())) {
+    uncoverFailed(key);
+    var runs = new HashSet<Run>();
+    timers.since(key).forEach((alert, since) -> runs.add(run(key, alert, since)));
+    if (runs.isEmpty() || !escalates(key.receiver())) {
       watches.remove(key);
       return;
     }
     var due = new HashSet<Due>();
     var upcoming = new TreeSet<Instant>();
     watch.schedules = new HashSet<>();
-    watch.failed.retainAll(starts);
-    for (Instant start : starts) {
-      Chain chain = chain(key, start);
-      due.addAll(due(start, chain.pages(), now));
+    watch.failed.retainAll(runs);
+    for (Run run : runs) {
+      Chain chain = chain(key, run);
+      due.addAll(due(run.start(), chain.pages(), now));
       chain.pages().forEach(page -> page.next(now).ifPresent(upcoming::add));
       chain.changesAt().ifPresent(upcoming::add);
       watch.schedules.addAll(chain.schedules());
       if (chain.hasFailed()) {
-        watch.failed.add(start);
-      } else if (watch.failed.contains(start)
-          && chain.hasReached(deliveries.apply(key.group()), now)) {
-        watch.failed.remove(start);
+        watch.failed.add(run);
+      } else if (watch.failed.contains(run) && chain.hasReached(deliveries(key), now)) {
+        watch.failed.remove(run);
       }
     }
     if (!upcoming.isEmpty()) {
@@ -405,6 +446,18 @@ public final class Escalations {
     if (isNew && flush != null) {
       flush.accept(key.group());
     }
+  }
+
+  /// A provider accepts a call or a message long before it knows that nobody was reached. The steps
+  /// then count as if the alert had never been covered.
+  private void uncoverFailed(IncidentKey key) {
+    joining
+        .in(key.group())
+        .forEach((id, each) ->
+            each.deliveredTo()
+                .flatMap(receiver -> deliveries(key).failedFrom(receiver, each.at()))
+                .filter(failed -> !failed.isAfter(loop.now()))
+                .ifPresent(_ -> acks.limitJoined(id, each.at())));
   }
 
   private static List<Due> due(Instant start, List<Page> pages, Instant now) {

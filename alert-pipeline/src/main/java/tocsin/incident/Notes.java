@@ -7,9 +7,13 @@ import java.time.InstantSource;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.duration.Instants;
 import tocsin.history.Recorder;
@@ -26,23 +30,36 @@ public final class Notes {
   /// As many as an event of the history lists.
   private static final int MAX_ALERTS = 10_000;
 
+  /// How many alerts all notes may list, at 8 bytes each. Beyond it, only small notes are added.
+  private static final int MAX_LISTED = 4_000_000;
+
+  private static final int SMALL = 20;
+
   private final ReplicatedMap<String, Note> map;
   private final InstantSource clock;
-  private final SetMultimap<Fingerprint, String> byAlert = HashMultimap.create();
+
+  /// IDs by the name that a note's alerts share, which is empty if they have several.
+  private final SetMultimap<String, String> byName = HashMultimap.create();
+
+  private int listedAlerts;
 
   public Notes(ReplicatedMap<String, Note> map, InstantSource clock, Recorder history) {
     this.map = map;
     this.clock = clock;
     map.forEach(this::index);
     map.watch((id, before, after) -> {
-      before.ifPresent(note -> note.alerts().forEach(alert -> byAlert.remove(alert, id)));
+      before.ifPresent(note -> {
+        byName.remove(note.common().get(Labels.ALERT_NAME), id);
+        listedAlerts -= note.alerts().size();
+      });
       after.ifPresent(note -> index(id, note));
       after.filter(_ -> before.isEmpty()).ifPresent(note -> history.add(note.event()));
     });
   }
 
   private void index(String id, Note note) {
-    note.alerts().forEach(alert -> byAlert.put(alert, id));
+    byName.put(note.common().get(Labels.ALERT_NAME), id);
+    listedAlerts += note.alerts().size();
   }
 
   /// Adds a note to some alerts, of which there is at least one. Completes when it is durable.
@@ -54,6 +71,11 @@ public final class Notes {
           "there are already " + MAX_NOTES + " notes from the last 30 days");
     }
     List<Alert> listed = alerts.subList(0, Math.min(alerts.size(), MAX_ALERTS));
+    if (listed.size() > SMALL && listedAlerts + listed.size() > MAX_LISTED) {
+      throw new IllegalArgumentException(
+          "the notes of the last 30 days already list %d alerts; add this one to at most %d alerts"
+              .formatted(listedAlerts, SMALL));
+    }
     Labels first = listed.getFirst().labels();
     var note =
         new Note(
@@ -69,22 +91,34 @@ public final class Notes {
 
   /// The notes on the current incidents of some alerts, oldest first.
   public List<Note> of(Collection<Alert> alerts) {
-    if (byAlert.isEmpty()) {
+    if (byName.isEmpty()) {
       return List.of();
     }
-    var found = new HashMap<String, Note>();
+    var byId = new HashMap<Fingerprint, Alert>();
+    var names = new HashSet<>(Set.of(""));
     for (Alert alert : alerts) {
-      for (String id : byAlert.get(alert.fingerprint())) {
-        map.get(id)
-            .filter(note -> !Continuity.isNew(alert, note.episode(), Evidence.ACKNOWLEDGED))
-            .ifPresent(note -> found.put(id, note));
-      }
+      byId.put(alert.fingerprint(), alert);
+      names.add(alert.name());
     }
-    return found.values().stream().sorted(Comparator.comparing(Note::at)).toList();
+    return current(
+        names.stream().flatMap(name -> byName.get(name).stream()),
+        note -> note.among(byId.keySet()).map(byId::get));
   }
 
-  /// The alerts that have, or have had, a note.
-  public Set<Fingerprint> alerts() {
-    return Set.copyOf(byAlert.keySet());
+  /// The notes on the current incidents of all alerts that a lookup finds, oldest first.
+  public List<Note> ofAll(Function<Fingerprint, Optional<Alert>> alerts) {
+    return current(
+        byName.values().stream(),
+        note -> note.alerts().stream().flatMap(id -> alerts.apply(id).stream()));
+  }
+
+  private List<Note> current(Stream<String> ids, Function<Note, Stream<Alert>> alerts) {
+    return ids.flatMap(id -> map.get(id).stream())
+        .filter(note ->
+            alerts
+                .apply(note)
+                .anyMatch(alert -> !Continuity.isNew(alert, note.episode(), Evidence.ACKNOWLEDGED)))
+        .sorted(Comparator.comparing(Note::at))
+        .toList();
   }
 }

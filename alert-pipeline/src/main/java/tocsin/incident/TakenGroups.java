@@ -19,11 +19,17 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.DirectAlerts;
 import tocsin.duration.Instants;
+import tocsin.incident.JoiningAlerts.Joining;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.nflog.LogEntry;
+import tocsin.nflog.LogKey;
+import tocsin.oncall.Chain;
 import tocsin.oncall.Heartbeat;
+import tocsin.oncall.Page;
+import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Rosters;
 import tocsin.problem.AlarmLabels;
 import tocsin.replica.ReplicatedMap;
@@ -32,8 +38,9 @@ import tocsin.routing.Route;
 /// Acknowledges the alerts that join a group which somebody has taken. Confined to the loop of its
 /// map.
 ///
-/// A joining alert gets an ordinary, short [Acknowledgement] at its first flush, so steps, messages
-/// and replays need know nothing of takings. Whatever is in doubt is not covered, and pages.
+/// A joining alert is sent like any other, and also to the taker if a later step names her. Once it
+/// has been delivered to her, or else to the first step, it gets an ordinary, short
+/// [Acknowledgement]. Whatever is in doubt is not covered, and pages.
 public final class TakenGroups {
   /// How long a handoff that no override announces can go unnoticed.
   private static final Duration MAX_WAIT = Duration.ofMinutes(1);
@@ -41,6 +48,7 @@ public final class TakenGroups {
   private final ReplicatedMap<IncidentKey, TakingSchema.Entry> map;
   private final Escalations escalations;
   private final Acknowledgements acks;
+  private final JoiningAlerts joining;
   private final EventLoop loop;
   private final Function<Alert, List<Group>> groups;
   private List<String> teamLabels = List.of("team");
@@ -79,6 +87,7 @@ public final class TakenGroups {
     this.map = map;
     this.escalations = escalations;
     this.acks = escalations.acks();
+    this.joining = escalations.joining();
     this.loop = loop;
     this.groups = groups;
     rosters.listen(_ -> reviewAfter(Duration.ZERO));
@@ -144,11 +153,13 @@ public final class TakenGroups {
         .thenApply(_ -> taken);
   }
 
-  /// Covers the alerts that have joined a group. Call it before their steps start.
+  /// Notes the alerts that have joined a taken group. Call it before their steps start.
   ///
+  /// @param scheduled the time of the flush, on which members agree
   /// @param alerts those of a flush, including the resolved ones
   /// @param unmuted the firing ones among them that nothing mutes
-  public void flushed(Group group, List<Alert> alerts, Supplier<Set<Fingerprint>> unmuted) {
+  public void flushed(
+      Group group, Instant scheduled, List<Alert> alerts, Supplier<Set<Fingerprint>> unmuted) {
     Instant now = loop.now();
     for (Taking taking : takings(group.id())) {
       if (!now.isBefore(taking.coversUntil())
@@ -171,17 +182,72 @@ public final class TakenGroups {
             && mayJoin(alert)
             && taking.covers(alert.labels())
             && !escalatesElsewhere(alert, group)) {
-          acks.join(alert, taking.by(), taking.comment(), taking.coversUntil());
+          joining.put(
+              alert.fingerprint(),
+              new Joining(group.id(), taking.by(), scheduled, Optional.empty()));
         }
       }
     }
   }
 
-  /// Steps that have started go on, because they would start again from the first.
+  /// Covers the joining alerts of a notification that any member has delivered.
+  public void delivered(LogKey key, LogEntry entry) {
+    Map<Fingerprint, Joining> joined = joining.in(key.group());
+    if (joined.isEmpty()) {
+      return;
+    }
+    for (Fingerprint id : entry.notified()) {
+      Joining each = joined.get(id);
+      if (each != null && each.deliveredTo().isEmpty()) {
+        acks.alert(id)
+            .filter(alert -> !entry.at().isBefore(alert.startsAt()))
+            .filter(alert -> mustReach(each, alert).contains(key.receiver()))
+            .ifPresent(alert -> cover(alert, each.deliveredTo(key.receiver())));
+      }
+    }
+  }
+
+  /// The taker's receivers if the chain names her, and otherwise those of its first step.
+  private List<String> mustReach(Joining joined, Alert alert) {
+    ReceiverGraph reach = escalations.reach();
+    String receiver = joined.group().receiver();
+    Chain chain = reach.of(receiver, alert.labels(), joined.at());
+    List<Page> hers =
+        chain.pages().stream().filter(page -> reach.isFor(page, joined.by())).toList();
+    return hers.isEmpty() && reach.isFirstStep(receiver)
+        ? List.of(receiver)
+        : (hers.isEmpty() ? chain.firstStep() : hers).stream().map(Page::receiver).toList();
+  }
+
+  private void cover(Alert alert, Joining joined) {
+    joining.put(alert.fingerprint(), joined);
+    taking(joined)
+        .filter(_ -> !acks.wasAnswered(alert))
+        .ifPresent(taking -> {
+          Instant since =
+              escalations.since(joined.group()).getOrDefault(alert.fingerprint(), joined.at());
+          acks.join(
+              alert,
+              taking.by(),
+              taking.comment(),
+              Instants.earlier(taking.coversUntil(), since.plus(Taking.WINDOW)));
+        });
+  }
+
+  private Optional<Taking> taking(Joining joined) {
+    return takings(joined.group()).stream()
+        .filter(
+            taking -> taking.by().equals(joined.by()) && loop.now().isBefore(taking.coversUntil()))
+        .findFirst();
+  }
+
+  /// Steps that started before she last acted go on, because they would start again from the first.
   private boolean isNew(Alert alert, Group group, Taking taking) {
     return !acks.wasAnswered(alert)
+        && joining.awaited(group.id(), alert.fingerprint()).isEmpty()
         && (escalations.escalates(group.route().receiver())
             ? escalations.start(group.id(), alert.fingerprint()).isEmpty()
+                || alert.startsAt().isAfter(taking.actedAt())
             : alert.startsAt().isAfter(taking.at()));
   }
 
@@ -245,6 +311,9 @@ public final class TakenGroups {
         byReceiver.computeIfAbsent(key.receiver(), _ -> new ArrayList<>()).add(key);
       }
     });
+    joining.removeIf(each ->
+        taking(each.getValue()).isEmpty()
+            || acks.alert(each.getKey()).map(alert -> alert.isResolved(now)).orElse(true));
     Instant next = now.plus(MAX_WAIT);
     for (var keys : byReceiver.entrySet()) {
       String onCall = onCall(keys.getKey());

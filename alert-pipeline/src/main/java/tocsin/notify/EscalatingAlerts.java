@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.alert.DirectAlerts;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.oncall.GroupFlush;
@@ -151,7 +152,7 @@ record EscalatingAlerts(DeliveryStore store, TargetResolver targets) {
                 .filter(entry ->
                     store
                         .escalations()
-                        .chain(key.group(), key.receiver(), entry.since())
+                        .chain(key.group(), key.receiver(), Labels.EMPTY, entry.since())
                         .hasFailed())
                 .stream()
                 .flatMap(entry -> entry.firing().stream())

@@ -383,7 +383,7 @@ public final class Notifications {
     incidents.flushed(flush);
     // Record what is muted. Each attempt applies muting again.
     recorder.muted(flush, targets.rules().muting().muted(flush, loop.now()));
-    // Acknowledge the alerts that have joined a taken group.
+    // Note the alerts that have joined a taken group, which their delivery will acknowledge.
     targets.rules().responses().cover(flush, () -> targets.escalating().of(flush));
     // Start, pass on and stop the timers of escalations.
     targets.escalating().flushed(flush);

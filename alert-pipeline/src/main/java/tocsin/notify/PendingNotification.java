@@ -312,9 +312,15 @@ final class PendingNotification {
     var urgency = new HashMap<Fingerprint, Urgency>();
     for (Alert alert : selection.firingAlerts()) {
       Fingerprint id = alert.fingerprint();
-      if (store.escalations().acks().of(alert).isPresent()) {
+      boolean isUnsent = selection.unsent().contains(id);
+      if (store
+          .escalations()
+          .acks()
+          .of(alert)
+          .filter(ack -> !(isUnsent && ack.isJoined()))
+          .isPresent()) {
         urgency.put(id, Urgency.ACKNOWLEDGED);
-      } else if (selection.unsent().contains(id)) {
+      } else if (isUnsent) {
         urgency.put(id, Urgency.NEW);
       } else {
         urgency.put(id, wanted.test(alert) ? Urgency.UNANSWERED : Urgency.REASSIGNED);

@@ -7,7 +7,7 @@ import tocsin.labels.Labels;
 
 /// What people have done about a group, as far as delivery needs it.
 public interface Responses {
-  /// Acknowledges the alerts that have joined a taken group, before their steps start.
+  /// Notes the alerts that have joined a taken group, before their steps start.
   void cover(Flush flush, Supplier<Set<Fingerprint>> unmuted);
 
   /// [Notification#RESPONDERS] and [Notification#NOTE], if the group has them.

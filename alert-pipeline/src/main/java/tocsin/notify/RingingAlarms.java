@@ -18,7 +18,7 @@ record RingingAlarms(
   /// For this long after a request, an alert that is unknown may be on its way to this member.
   private static final Duration IN_TRANSIT = Duration.ofMinutes(1);
 
-  /// Whether each alert of a receipt is acknowledged, silenced or resolved.
+  /// Whether each alert of a receipt is acknowledged by hand, silenced or resolved.
   boolean mayStop(Receipt receipt) {
     return receipt.groups().values().stream()
         .flatMap(Set::stream)
@@ -34,7 +34,7 @@ record RingingAlarms(
       return knowsAll && receipt.at().plus(IN_TRANSIT).isBefore(now);
     }
     return (alert.isResolved(now) && (knowsAll || !alert.isExpired(now)))
-        || store.escalations().acks().of(alert).isPresent()
+        || store.escalations().acks().of(alert).filter(ack -> !ack.isJoined()).isPresent()
         || silenced.test(alert);
   }
 

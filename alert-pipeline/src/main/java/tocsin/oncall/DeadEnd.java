@@ -55,6 +55,11 @@ public record DeadEnd(String receiver, String text) {
       for (Step step : reach.steps(name)) {
         switch (step.target()) {
           case Step.ToReceiver(var to) -> check.accept(to, "an escalation step");
+          case Step.ToPerson(var person) ->
+              person
+                  .contacts()
+                  .forEach(
+                      to -> check.accept(to.receiver(), "a way to notify " + quote(person.name())));
           case Step.ToSchedule(var schedule, _) -> paged.add(schedule);
         }
       }

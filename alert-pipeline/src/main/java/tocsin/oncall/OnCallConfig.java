@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import tocsin.labels.Scope;
 import tocsin.outbox.DeliveryPolicies;
 import tocsin.outbox.DeliveryPolicy;
@@ -15,7 +16,7 @@ import tocsin.outbox.DeliveryPolicy;
 /// steps here are complete, and take precedence.
 ///
 /// @param defaultSteps for the receivers that `steps` lacks
-/// @param steps by receiver
+/// @param steps by receiver, and by each of the [Addresses]
 /// @param teamPolicies by receiver
 /// @param schedules by name
 /// @param heartbeats by name
@@ -68,18 +69,37 @@ public record OnCallConfig(
         : inherited.stream().filter(step -> !step.target().equals(self)).toList();
   }
 
+  private Stream<Step> allSteps() {
+    return Stream.concat(defaultSteps.stream(), steps.values().stream()).flatMap(List::stream);
+  }
+
+  /// The people of all schedules and steps. One may appear several times.
+  public Stream<Person> people() {
+    return Stream.concat(
+        schedules.values().stream().flatMap(schedule -> schedule.people().values().stream()),
+        allSteps()
+            .flatMap(step ->
+                step.target() instanceof Step.ToPerson(var person)
+                    ? Stream.of(person)
+                    : Stream.empty()));
+  }
+
+  /// The filters of all steps and contacts that have one.
+  public Stream<StepFilter> filters() {
+    return Stream.concat(
+            allSteps().map(Step::filter),
+            people().flatMap(person -> person.contacts().stream()).map(Person.Contact::filter))
+        .filter(filter -> !filter.equals(StepFilter.NONE));
+  }
+
   /// By receiver, the person whom it reaches. One that several people share is left out.
   public Map<String, String> peopleByReceiver() {
     var people = new HashMap<String, String>();
     var shared = new HashSet<String>();
-    for (Schedule schedule : schedules.values()) {
-      for (Person person : schedule.people().values()) {
-        for (Person.Contact contact : person.contacts()) {
-          if (!people
-              .computeIfAbsent(contact.receiver(), _ -> person.name())
-              .equals(person.name())) {
-            shared.add(contact.receiver());
-          }
+    for (Person person : people().toList()) {
+      for (Person.Contact contact : person.contacts()) {
+        if (!people.computeIfAbsent(contact.receiver(), _ -> person.name()).equals(person.name())) {
+          shared.add(contact.receiver());
         }
       }
     }

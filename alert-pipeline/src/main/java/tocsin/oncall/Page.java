@@ -33,6 +33,9 @@ public record Page(
   /// It belongs to the person who is on call next.
   public record Next(String schedule, String person) implements Cause {}
 
+  /// It belongs to a person whom a step names.
+  public record Personal(String person) implements Cause {}
+
   /// It is the fallback of a schedule that has nobody for the step.
   public record Nobody(String schedule, boolean next) implements Cause {}
 
@@ -73,6 +76,16 @@ public record Page(
     return latest.isEmpty() ? Optional.of(first) : every.map(latest.get()::plus);
   }
 
+  /// The person whom it is for; empty for a receiver that is named as such.
+  public Optional<String> person() {
+    return switch (cause) {
+      case OnCall chosen -> Optional.of(chosen.person());
+      case Next chosen -> Optional.of(chosen.person());
+      case Personal chosen -> Optional.of(chosen.person());
+      default -> Optional.empty();
+    };
+  }
+
   /// The cause as text.
   ///
   /// @param primary the receiver of the route
@@ -94,6 +107,7 @@ public record Page(
               + schedule
               + (source == Shift.Source.OVERRIDE ? " by an override" : "");
       case Next(var schedule, var person) -> person + " is next on call for " + schedule;
+      case Personal(var person) -> "a step names " + person;
       case Nobody(var schedule, boolean next) ->
           "nobody is " + (next ? "next " : "") + "on call for " + schedule;
       case Unknown(var schedule, var person) ->

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tocsin.outbox.DeliveryPolicy;
 
@@ -23,13 +24,17 @@ import tocsin.outbox.DeliveryPolicy;
 /// Nobody waits for what has failed. A person's next contact takes the time of the failed one, then
 /// the schedule's fallback does, and then the next step. So each `add` method returns the time of
 /// its last page if all its pages have failed, and nothing while somebody may be reached.
+///
+/// A step that does not apply to the alert, by [StepChoice], is left out and is no failure. But an
+/// urgent alert that is left with no contact of a person, or with no step at all, has failed there.
 final class Paging {
   /// Beyond either bound, the steps of a further receiver count as failed.
-  private static final int MAX_DEPTH = 5;
+  static final int MAX_DEPTH = 5;
 
   private static final int MAX_PAGES = 1_000;
 
   private final ReceiverGraph reach;
+  private final StepChoice choice;
   private final Instant now;
   private final Deliveries deliveries;
   private final List<Page> pages = new ArrayList<>();
@@ -39,15 +44,16 @@ final class Paging {
   /// The receivers whose steps are being added. A page that leads back to one reaches nobody.
   private final Set<String> path = new HashSet<>();
 
-  private Paging(ReceiverGraph reach, Instant now, Deliveries deliveries) {
-    this.reach = reach;
+  private Paging(StepChoice choice, Instant now, Deliveries deliveries) {
+    this.reach = choice.reach();
+    this.choice = choice;
     this.now = now;
     this.deliveries = deliveries;
   }
 
   static Chain chain(
-      ReceiverGraph reach, String receiver, Instant start, Instant now, Deliveries deliveries) {
-    var paging = new Paging(reach, now, deliveries);
+      StepChoice choice, String receiver, Instant start, Instant now, Deliveries deliveries) {
+    var paging = new Paging(choice, now, deliveries);
     Optional<Instant> failed = paging.addAll(receiver, start);
     paging.pages.sort(Comparator.comparing(Page::first));
     return new Chain(
@@ -65,7 +71,7 @@ final class Paging {
     }
     // Steps are for when its own integrations, such as a chat, are not enough.
     if (!reach.steps(receiver).isEmpty()) {
-      failed = addSteps(receiver, start);
+      failed = addSteps(receiver, start, reach.isEmpty(receiver) ? nothingApplies(start) : failed);
     }
     var results = new ArrayList<>(List.of(failed));
     for (Page page : List.copyOf(pages)) {
@@ -99,25 +105,62 @@ final class Paging {
     return failed;
   }
 
-  private Optional<Instant> addSteps(String receiver, Instant start) {
+  private Optional<Instant> nothingApplies(Instant at) {
+    return choice.isUrgent() ? Optional.of(at) : Optional.empty();
+  }
+
+  /// @param otherwise the result if no step applies
+  private Optional<Instant> addSteps(
+      String receiver, Instant reached, Optional<Instant> otherwise) {
+    List<Step> steps = reach.steps(receiver);
+    Instant start = choice.start(steps, reached, path.size());
     var results = new ArrayList<Optional<Instant>>();
     TreeMap<Duration, List<Step>> byDelay =
-        reach.steps(receiver).stream()
+        steps.stream()
             .collect(Collectors.groupingBy(Step::after, TreeMap::new, Collectors.toList()));
     byDelay.forEach((after, together) -> {
       Instant planned = start.plus(after);
       Optional<Instant> early =
           results.isEmpty() ? Optional.empty() : results.getLast().filter(planned::isAfter);
       Page.Cause cause = early.isPresent() ? new Page.Early() : new Page.Named(after);
-      results.add(
-          all(together.stream().map(step -> addStep(step, early.orElse(planned), cause)).toList()));
+      var own = new ArrayList<Optional<Instant>>();
+      for (Step step : together) {
+        taken(step.filter(), early, planned)
+            .ifPresent(due -> own.add(whileOpen(step.filter(), () -> addStep(step, due, cause))));
+      }
+      if (!own.isEmpty()) {
+        results.add(all(own));
+      }
     });
-    return all(results);
+    return results.isEmpty() ? otherwise : all(results);
+  }
+
+  /// A step that is closed at the earlier time that a failure gives it may be open at its own.
+  private Optional<Instant> taken(StepFilter filter, Optional<Instant> early, Instant planned) {
+    return early.flatMap(at -> choice.taken(filter, at)).or(() -> choice.taken(filter, planned));
+  }
+
+  /// Leaves out the pages that would be repeated, or first sent, after their step has closed. An
+  /// urgent alert keeps those that were due before, until they are delivered.
+  private Optional<Instant> whileOpen(StepFilter filter, Supplier<Optional<Instant>> adding) {
+    int known = pages.size();
+    Optional<Instant> failed = adding.get();
+    if (!choice.isOpen(filter, now)) {
+      filter.opens(reach.intervals(), now).ifPresent(changes::add);
+      pages
+          .subList(known, pages.size())
+          .removeIf(page ->
+              !page.first().isAfter(now)
+                  && (!choice.isUrgent() || deliveries.wasSent(page.receiver(), page.first())));
+    }
+    return failed;
   }
 
   private Optional<Instant> addStep(Step step, Instant due, Page.Cause ifNamed) {
     return switch (step.target()) {
       case Step.ToReceiver(var name) -> add(new Page(name, due, step.every(), ifNamed));
+      case Step.ToPerson(var person) ->
+          addPerson(person, due, step.every(), new Page.Personal(person.name()));
       case Step.ToSchedule(var name, boolean next) ->
           reach.roster(name).flatMap(roster -> addSchedule(roster, next, due, step.every()));
     };
@@ -144,6 +187,9 @@ final class Paging {
       Page.Cause cause =
           source == null ? new Page.Next(schedule, name) : new Page.OnCall(schedule, name, source);
       Optional<Person> person = roster.person(name);
+      if (!choice.isUrgent() && person.isPresent() && !choice.reaches(person.get(), reached)) {
+        continue;
+      }
       results.add(
           person.isPresent()
               ? addPerson(person.get(), reached, every, cause)
@@ -156,14 +202,19 @@ final class Paging {
 
   private Optional<Instant> addPerson(
       Person person, Instant reached, Optional<Duration> every, Page.Cause cause) {
-    var results = new ArrayList<>(List.of(Optional.of(reached)));
+    Instant start = choice.start(person, reached);
+    var results = new ArrayList<Optional<Instant>>();
     Optional<Instant> failed = Optional.empty();
     for (Person.Contact contact : person.contacts()) {
-      Instant first = failed.orElse(reached.plus(contact.after()));
-      failed = add(new Page(contact.receiver(), first, contact.every().or(() -> every), cause));
-      results.add(failed);
+      Optional<Instant> first = taken(contact.filter(), failed, start.plus(contact.after()));
+      if (first.isPresent()) {
+        var page =
+            new Page(contact.receiver(), first.get(), contact.every().or(() -> every), cause);
+        failed = whileOpen(contact.filter(), () -> add(page));
+        results.add(failed);
+      }
     }
-    return all(results);
+    return results.isEmpty() ? nothingApplies(reached) : all(results);
   }
 
   private Optional<Instant> add(Page page) {
@@ -173,7 +224,7 @@ final class Paging {
         && pages.size() < MAX_PAGES
         && path.add(receiver)) {
       int known = pages.size();
-      Optional<Instant> failed = addSteps(receiver, page.first());
+      Optional<Instant> failed = addSteps(receiver, page.first(), nothingApplies(page.first()));
       pages.subList(known, pages.size()).replaceAll(each -> each.orEvery(page.every()));
       path.remove(receiver);
       return failed;

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A person who can be on call.
 ///
@@ -14,8 +15,14 @@ import java.util.Optional;
 public record Person(String name, List<String> aliases, List<Contact> contacts) {
   /// One way to reach the person.
   ///
-  /// @param after the time since a schedule reached the person
-  public record Contact(String receiver, Duration after, Optional<Duration> every) {}
+  /// @param after the time since a step reached the person
+  public record Contact(
+      String receiver, Duration after, Optional<Duration> every, StepFilter filter) {
+    /// A contact for every alert.
+    public Contact(String receiver, Duration after, Optional<Duration> every) {
+      this(receiver, after, every, StepFilter.NONE);
+    }
+  }
 
   public Person {
     aliases = List.copyOf(aliases);
@@ -25,6 +32,26 @@ public record Person(String name, List<String> aliases, List<Contact> contacts) 
 
   public Person(String name, List<Contact> contacts) {
     this(name, List.of(), contacts);
+  }
+
+  boolean has(String receiver) {
+    return contacts.stream().anyMatch(contact -> contact.receiver().equals(receiver));
+  }
+
+  /// The contacts as steps.
+  List<Step> steps() {
+    return contacts.stream()
+        .map(each ->
+            new Step(
+                new Step.ToReceiver(each.receiver()), each.after(), each.every(), each.filter()))
+        .toList();
+  }
+
+  /// Whether a text is the person's name or an alias, in any case.
+  public boolean isCalled(String text) {
+    return Stream.concat(Stream.of(name), aliases.stream())
+        .map(Person::key)
+        .anyMatch(key(text)::equals);
   }
 
   /// Equal for all spellings of a name or alias.

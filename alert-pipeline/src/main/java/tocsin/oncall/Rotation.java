@@ -5,12 +5,9 @@ import static tocsin.duration.Instants.earlier;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.Optional;
-import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
 
 /// People who take turns. Shift `k` begins `k` lengths after `start` on the wall clock of `zone`. A
@@ -25,7 +22,6 @@ public record Rotation(
     Optional<LocalDateTime> end,
     int level,
     List<TimeInterval> intervals) {
-  private static final int MINUTES_PER_DAY = 24 * 60;
 
   public Rotation {
     people = List.copyOf(people);
@@ -55,25 +51,9 @@ public record Rotation(
       next = earlier(next, instant(end.get()));
     }
     for (TimeInterval interval : intervals) {
-      next = earlier(next, nextBoundary(interval, at));
+      next = earlier(next, interval.nextBoundary(at));
     }
     return Optional.of(next);
-  }
-
-  /// An interval can change only at midnight, at the edge of a time range, or with the clocks.
-  private static Instant nextBoundary(TimeInterval interval, Instant at) {
-    LocalTime wall = LocalTime.ofInstant(at, interval.location());
-    int minute = 60 * wall.getHour() + wall.getMinute();
-    int edge = MINUTES_PER_DAY;
-    for (Range range : interval.times().orElse(List.of())) {
-      int candidate = range.begin() > minute ? range.begin() : range.end();
-      if (candidate > minute) {
-        edge = Math.min(edge, candidate);
-      }
-    }
-    Instant next = at.plus(Duration.ofMinutes(edge)).minusNanos(wall.toNanoOfDay());
-    ZoneOffsetTransition change = interval.location().getRules().nextTransition(at);
-    return change == null ? next : earlier(next, change.getInstant());
   }
 
   private long shift(Instant at) {

@@ -5,7 +5,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 
@@ -51,12 +50,7 @@ public record Schedule(
 
   /// The person with this name or alias, in any case.
   public Optional<Person> find(String text) {
-    return people.values().stream()
-        .filter(person ->
-            Stream.concat(Stream.of(person.name()), person.aliases().stream())
-                .map(Person::key)
-                .anyMatch(Person.key(text)::equals))
-        .findAny();
+    return people.values().stream().filter(person -> person.isCalled(text)).findAny();
   }
 
   /// Whether a caller with this scope, or with none, may see it.

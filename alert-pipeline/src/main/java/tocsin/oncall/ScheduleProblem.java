@@ -12,7 +12,7 @@ import tocsin.labels.Quoting;
 
 /// Something that will keep a page from reaching the intended person.
 public record ScheduleProblem(Kind kind, String summary) {
-  private static final Duration LOOKAHEAD = Duration.ofDays(7);
+  static final Duration LOOKAHEAD = Duration.ofDays(7);
 
   /// The values of the label `problem`.
   public enum Kind {

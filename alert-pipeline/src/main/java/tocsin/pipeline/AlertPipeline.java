@@ -218,7 +218,11 @@ public final class AlertPipeline {
   /// Whom each receiver reaches under the current configuration.
   private ReceiverGraph newReach() {
     return new ReceiverGraph(
-        ConfiguredReach.integrations(config.receivers()), config.outbox(), onCall, rosters::get);
+        ConfiguredReach.integrations(config.receivers()),
+        config.outbox(),
+        onCall,
+        rosters::get,
+        config.timeIntervals());
   }
 
   private List<TakenGroups.Group> groupsOf(Alert alert) {
@@ -280,6 +284,7 @@ public final class AlertPipeline {
     notifications.logChanged(key, entry);
     late.logged(key, entry);
     isolation.logged(entry);
+    responders.takenGroups().delivered(key, entry);
     dispatcher.saidToFire(entry.awaited());
   }
 
@@ -414,6 +419,7 @@ public final class AlertPipeline {
     notifications.open();
     late.open();
     responders.takenGroups().open();
+    pages.reloaded();
     escalations.open(group -> dispatcher.revive(Set.of(group), List.of()));
   }
 
@@ -432,6 +438,7 @@ public final class AlertPipeline {
     calendar = new TimeIntervalMuting(newConfig.timeIntervals());
     notifications.use(rules(), () -> dispatcher.use(newConfig.route()));
     metrics.configured(newConfig);
+    pages.reloaded();
   }
 
   /// The longest time until a new alert with these labels is flushed.
@@ -514,6 +521,7 @@ public final class AlertPipeline {
     Set<String> used = new HashSet<>(config.outbox().others());
     config.route().walk(route -> used.add(route.receiver()));
     rosters.all().forEach(roster -> used.addAll(roster.receivers()));
+    onCall.people().forEach(person -> person.contacts().forEach(to -> used.add(to.receiver())));
     // A receiver that no route uses any more may still have incidents to resolve.
     var receivers =
         config.receivers().stream().collect(Collectors.toMap(Receiver::name, Function.identity()));

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import tocsin.alert.Alert;
 import tocsin.dispatch.Dispatcher;
 import tocsin.duration.DurationText;
@@ -87,6 +88,8 @@ final class Explainer {
   }
 
   private static final String NOT_ESCALATED = "Not escalated: ";
+  private static final String NO_STEP_APPLIES =
+      "the matchers or time intervals of its step leave the alert out";
 
   private final Sources sources;
   private final Notifications notifications;
@@ -196,12 +199,21 @@ final class Explainer {
     return start(group)
         .filter(_ -> group.muted().isEmpty())
         .flatMap(start ->
-            sources.escalations().chain(group.key(), receiver, start).pages().stream().findFirst())
+            sources
+                .escalations()
+                .chain(group.key(), receiver, alert.labels(), start)
+                .pages()
+                .stream()
+                .findFirst())
         .map(page ->
             DeliveryStatus.waiting(
                 Reason.NOT_NEEDED,
                 "the first step of " + receiver + " is due at " + time(page.first())))
-        .orElseGet(() -> firing(group, new LogKey(group.key(), receiver, "", 0), Optional.empty()));
+        .orElseGet(() ->
+            start(group).isPresent() && group.muted().isEmpty()
+                ? DeliveryStatus.notSent(
+                    Reason.NOT_NEEDED, "no step of " + receiver + " applies to the alert now")
+                : firing(group, new LogKey(group.key(), receiver, "", 0), Optional.empty()));
   }
 
   /// Why a route would not have notified the alert, if it is a missed incident.
@@ -224,7 +236,7 @@ final class Explainer {
     if (reach.escalates(primary)) {
       sources
           .escalations()
-          .chain(group.key(), primary, start.orElse(now))
+          .chain(group.key(), primary, alert.labels(), start.orElse(now))
           .pages()
           .forEach(page -> first.putIfAbsent(page.receiver(), page));
       first.remove(primary);
@@ -256,8 +268,13 @@ final class Explainer {
           integrations(
               group, receiver, Optional.of(condition), status -> withGap(status, page, primary)));
     });
+    Set<String> ofAnyAlert =
+        reach.of(primary, now).pages().stream().map(Page::receiver).collect(Collectors.toSet());
     for (String receiver : earlier) {
-      if (wasNotified(group, receiver)) {
+      if (ofAnyAlert.contains(receiver) && reach.kindOf(alert.labels()).isPresent()) {
+        explained.addAll(
+            integrations(group, receiver, Optional.of(NOT_ESCALATED + NO_STEP_APPLIES)));
+      } else if (wasNotified(group, receiver)) {
         explained.addAll(
             integrations(group, receiver, Optional.of(NOT_ESCALATED + "no longer on call")));
       }
@@ -486,8 +503,12 @@ final class Explainer {
     Instant regular = sentAt.plus(group.route().repeatInterval());
     List<Page> due =
         start(group).stream()
-            .flatMap(
-                start -> sources.escalations().chain(group.key(), primary, start).due(now).stream())
+            .flatMap(start ->
+                sources
+                    .escalations()
+                    .chain(group.key(), primary, alert.labels(), start)
+                    .due(now)
+                    .stream())
             .filter(page -> page.receiver().equals(receiver))
             .toList();
     Optional<Instant> byStep =
@@ -511,7 +532,12 @@ final class Explainer {
     boolean endsBefore =
         due.stream().allMatch(page -> page.cause() instanceof Page.OnCall)
             && reach
-                .of(primary, start(group).orElse(now), next, Deliveries.WORKING)
+                .of(
+                    primary,
+                    reach.kindOf(alert.labels()),
+                    start(group).orElse(now),
+                    next,
+                    Deliveries.WORKING)
                 .pages()
                 .stream()
                 .noneMatch(page -> page.receiver().equals(receiver));

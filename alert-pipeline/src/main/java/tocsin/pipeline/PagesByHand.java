@@ -3,12 +3,16 @@ package tocsin.pipeline;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,13 +23,16 @@ import tocsin.incident.Acknowledgement;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.Addresses;
+import tocsin.oncall.Page;
+import tocsin.oncall.ReceiverGraph;
+import tocsin.routing.Route;
 
-/// The pages that people send to a receiver. Each is one of the [DirectAlerts], and fires until
-/// somebody acknowledges it. Confined to the pipeline's loop.
+/// The pages that people send to a receiver, or to one of the [Addresses]. Each is one of the
+/// [DirectAlerts], and fires until somebody acknowledges it. Confined to the pipeline's loop.
 public final class PagesByHand {
   private static final Duration LIFETIME = Duration.ofDays(7);
   private static final String FROM = "from";
@@ -36,6 +43,8 @@ public final class PagesByHand {
   private static final String ABOUT = "__about__";
   private static final String AUTHORS_TEAM = "__team__";
   private static final String ANSWERED_BY = "__answered_by__";
+  private static final String PEOPLE = "__people__";
+  private static final String PASSED_TO = "__passed_to__";
 
   private final AlertPipeline pipeline;
   private final EventLoop loop;
@@ -99,6 +108,7 @@ public final class PagesByHand {
                 "%s is paging you%s. Acknowledge this to answer. Otherwise it expires at %s."
                     .formatted(
                         request.by(), subject, now.plus(LIFETIME).truncatedTo(ChronoUnit.SECONDS)),
+            PEOPLE, peopleOf(request.receiver()),
             ABOUT, request.about().map(alert -> alert.fingerprint().toString()).orElse(""),
             AUTHORS_TEAM, authorsTeam(request).map(team -> team.values().getFirst()).orElse(""));
     var page =
@@ -116,32 +126,139 @@ public final class PagesByHand {
   }
 
   /// The page belongs to those who must answer it, as far as the configuration says who they are.
+  /// Of several such teams, it is the author's or else the first.
   private Optional<Scope> team(Request request) {
-    var routed = new ArrayList<Scope>();
-    List<String> names =
-        Stream.concat(
-                request.scope().map(Scope::label).stream(),
-                pipeline.responders().takenGroups().teamLabels().reversed().stream())
-            .toList();
-    pipeline
-        .config()
-        .route()
-        .walk(route -> {
-          for (Matcher each :
-              route.receiver().equals(request.receiver()) ? route.matchers() : List.<Matcher>of()) {
-            if (each.type() == MatchType.EQUAL
-                && each.name().equals(names.getFirst())
-                && !each.value().isEmpty()) {
-              routed.add(Scope.of(each.name(), each.value()));
-            }
-          }
+    ReceiverGraph reach = pipeline.onCallHost().reach();
+    String to = request.receiver();
+    String label =
+        request
+            .scope()
+            .map(Scope::label)
+            .orElse(pipeline.responders().takenGroups().teamLabels().getLast());
+    var teams = new LinkedHashMap<String, SequencedSet<String>>();
+    addTeams(pipeline.config().route(), label, Set.of(), teams);
+    var found = new LinkedHashSet<>(teams.getOrDefault(to, new LinkedHashSet<>()));
+    if (found.isEmpty()) {
+      teams.forEach(
+          (from, own) -> found.addAll(reach.leadsTo(from, to, loop.now()) ? own : Set.of()));
+    }
+    Optional<Scope> author = authorsTeam(request);
+    return reach
+        .scopeOf(to)
+        .or(() -> author.filter(own -> found.isEmpty() || found.contains(own.values().getFirst())))
+        .or(() -> found.stream().findFirst().map(team -> Scope.of(label, team)));
+  }
+
+  /// Collects by receiver the teams that its routes, or those above them, are confined to.
+  private static void addTeams(
+      Route route, String label, Set<String> inherited, Map<String, SequencedSet<String>> teams) {
+    var own = new TreeSet<>(inherited);
+    for (Matcher each : route.matchers()) {
+      Set<String> values = each.name().equals(label) ? each.onlyValues() : Set.of();
+      if (own.isEmpty()) {
+        own.addAll(values);
+      } else if (!values.isEmpty()) {
+        own.retainAll(values);
+      }
+    }
+    own.remove("");
+    if (!own.isEmpty()) {
+      teams.computeIfAbsent(route.receiver(), _ -> new LinkedHashSet<>()).addAll(own);
+    }
+    route.children().forEach(child -> addTeams(child, label, own, teams));
+  }
+
+  /// Looks for open pages whose receiver is gone, once the whole configuration has been replaced.
+  void reloaded() {
+    loop.after(
+        Duration.ZERO,
+        () -> {
+          ReceiverGraph reach = pipeline.onCallHost().reach();
+          pages()
+              .filter(page ->
+                  !page.isResolved(loop.now())
+                      && !reach.canPage(page.labels().get(DirectAlerts.RECEIVER)))
+              .forEach(page -> successor(page, reach).ifPresent(to -> passOn(page, to)));
         });
-    return pipeline
-        .onCallHost()
-        .reach()
-        .scopeOf(request.receiver())
-        .or(() -> routed.stream().findFirst())
-        .or(() -> authorsTeam(request));
+  }
+
+  /// The receiver that now leads to the same people, or else those people, or else whomever the
+  /// routes choose for the page's labels.
+  private Optional<String> successor(Alert page, ReceiverGraph reach) {
+    List<String> routed =
+        pipeline.config().route().match(DirectAlerts.routed(page.labels())).stream()
+            .map(Route::receiver)
+            .toList();
+    Optional<String> people = page.annotations().find(PEOPLE).filter(reach::canPage);
+    List<String> leading =
+        people.filter(Addresses::isSchedule).stream()
+            .flatMap(
+                to -> reach.names().stream().filter(from -> reach.leadsTo(from, to, loop.now())))
+            .toList();
+    return Stream.of(
+            leading.size() == 1 ? leading.stream() : routed.stream().filter(leading::contains),
+            people.stream(),
+            routed.stream())
+        .flatMap(names -> names)
+        .filter(reach::canPage)
+        .findFirst();
+  }
+
+  /// Every member writes the same two alerts.
+  private void passOn(Alert page, String receiver) {
+    Instant now = Instants.later(loop.now(), page.startsAt());
+    var next =
+        new Alert(
+            page.labels().with(DirectAlerts.RECEIVER, receiver),
+            page.annotations(),
+            page.startsAt(),
+            page.endsAt(),
+            now,
+            page.generatorUrl(),
+            false);
+    var _ =
+        pipeline
+            .putNotices(List.of(next))
+            .thenAccept(refused -> {
+              if (refused == 0) {
+                end(
+                    page,
+                    page.annotations()
+                        .with(DESCRIPTION, "Passed on to " + receiver + ".")
+                        .with(PASSED_TO, receiver));
+              }
+            });
+  }
+
+  private void end(Alert page, Labels annotations) {
+    Instant now = Instants.later(loop.now(), page.startsAt());
+    var _ =
+        pipeline.putNotices(
+            List.of(
+                new Alert(
+                    page.labels(),
+                    annotations,
+                    page.startsAt(),
+                    now,
+                    now,
+                    page.generatorUrl(),
+                    false)));
+  }
+
+  /// The address of the schedule or the person that a receiver reaches first, or an empty text.
+  private String peopleOf(String receiver) {
+    ReceiverGraph reach = pipeline.onCallHost().reach();
+    return reach.of(receiver, loop.now()).pages().stream()
+        .flatMap(page ->
+            page.cause() instanceof Page.OnCall(var schedule, _, _)
+                ? Stream.of(Addresses.ofSchedule(schedule))
+                : Stream.empty())
+        .findFirst()
+        .or(() ->
+            reach.addressesOf(reach.personOf(receiver)).stream()
+                .filter(address -> reach.leadsTo(address, receiver, loop.now()))
+                .findFirst())
+        .orElse("");
   }
 
   private static Optional<Scope> authorsTeam(Request request) {
@@ -162,22 +279,11 @@ public final class PagesByHand {
         continue;
       }
       String comment = ack.comment().isEmpty() ? "." : ": " + ack.comment();
-      Labels annotations =
+      end(
+          page,
           page.annotations()
               .with(DESCRIPTION, "Answered by " + ack.by() + comment)
-              .with(ANSWERED_BY, ack.by());
-      Instant now = Instants.later(loop.now(), page.startsAt());
-      var _ =
-          pipeline.putNotices(
-              List.of(
-                  new Alert(
-                      page.labels(),
-                      annotations,
-                      page.startsAt(),
-                      now,
-                      now,
-                      page.generatorUrl(),
-                      false)));
+              .with(ANSWERED_BY, ack.by()));
       List<Alert> about =
           responders.firing(
               page.annotations().find(ABOUT).map(Fingerprint::parse).stream().toList(),
@@ -197,11 +303,8 @@ public final class PagesByHand {
 
   /// The open and the recently answered pages from or to a scope, newest first.
   public List<Sent> recent(Optional<Scope> scope) {
-    return pipeline
-        .views()
-        .candidates(List.of(Matcher.equal(Labels.ALERT_NAME, DirectAlerts.PAGE)))
-        .stream()
-        .filter(alert -> DirectAlerts.isPage(alert.labels()))
+    return pages()
+        .filter(alert -> !alert.annotations().has(PASSED_TO))
         .filter(alert ->
             scope
                 .map(own ->
@@ -211,5 +314,13 @@ public final class PagesByHand {
         .map(Sent::of)
         .sorted(Comparator.comparing(Sent::at).reversed())
         .toList();
+  }
+
+  private Stream<Alert> pages() {
+    return pipeline
+        .views()
+        .candidates(List.of(Matcher.equal(Labels.ALERT_NAME, DirectAlerts.PAGE)))
+        .stream()
+        .filter(alert -> DirectAlerts.isPage(alert.labels()));
   }
 }

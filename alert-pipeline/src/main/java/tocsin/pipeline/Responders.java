@@ -116,7 +116,8 @@ public final class Responders implements Responses {
 
   @Override
   public void cover(Flush flush, Supplier<Set<Fingerprint>> unmuted) {
-    taken.flushed(new TakenGroups.Group(flush.key(), flush.route()), flush.alerts(), unmuted);
+    taken.flushed(
+        new TakenGroups.Group(flush.key(), flush.route()), flush.now(), flush.alerts(), unmuted);
   }
 
   @Override

@@ -1,12 +1,16 @@
 package tocsin.timeinterval;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.List;
 import java.util.Optional;
+import tocsin.duration.Instants;
 
 /// A recurring time interval. An instant matches if every given field has a range that contains it.
 /// An absent field always matches, and an empty list never does.
@@ -52,6 +56,23 @@ public record TimeInterval(
         && onDay(wall)
         && within(weekdays, wall.getDayOfWeek().getValue() % 7)
         && atTime(60 * wall.getHour() + wall.getMinute());
+  }
+
+  /// The first instant after `at` at which [#contains] can change: at midnight, at the edge of a
+  /// time range, or with the clocks.
+  public Instant nextBoundary(Instant at) {
+    LocalTime wall = LocalTime.ofInstant(at, location);
+    int minute = 60 * wall.getHour() + wall.getMinute();
+    int edge = (int) Duration.ofDays(1).toMinutes();
+    for (Range range : times.orElse(List.of())) {
+      int candidate = range.begin() > minute ? range.begin() : range.end();
+      if (candidate > minute) {
+        edge = Math.min(edge, candidate);
+      }
+    }
+    Instant next = at.plus(Duration.ofMinutes(edge)).minusNanos(wall.toNanoOfDay());
+    ZoneOffsetTransition change = location.getRules().nextTransition(at);
+    return change == null ? next : Instants.earlier(next, change.getInstant());
   }
 
   private static boolean within(Optional<List<Range>> field, int value) {

@@ -21,6 +21,7 @@ import tocsin.notify.Peers;
 import tocsin.notify.Receiver;
 import tocsin.notify.RouteLabels;
 import tocsin.notify.SendResult;
+import tocsin.oncall.Addresses;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.OnCallHost;
 import tocsin.oncall.Person;
@@ -169,11 +170,15 @@ final class OnCallWorld {
   }
 
   void reload() {
+    var all = new HashMap<>(steps);
+    people.forEach((name, person) ->
+        all.put(Addresses.ofPerson(name), List.of(step(new Step.ToPerson(person), 0))));
+    all.put(Addresses.ofSchedule("db"), List.of(onCall(0)));
     for (Member member : members) {
       OnCallReload.use(
           member.pipeline,
           config(),
-          new OnCallConfig(Optional.empty(), steps, Map.of(), Map.of("db", schedule()), Map.of())
+          new OnCallConfig(Optional.empty(), all, Map.of(), Map.of("db", schedule()), Map.of())
               .ownedBy(owners));
     }
   }

@@ -223,6 +223,26 @@ final class PhonesTest {
         .toList();
   }
 
+  @Test
+  void anUnansweredCallAboutAnAlertThatJoinedATakenGroupStartsTheNextStep() {
+    Member member = startThree();
+    Alert taken = fire("Down");
+    world.advance(60);
+    var _ =
+        member
+            .pipeline
+            .responders()
+            .takenGroups()
+            .take(List.of(taken), "ana", "", Duration.ofDays(1), Optional.empty());
+    outcome = UNANSWERED;
+    Alert joining = world.firingForADay("Down", "2");
+    member.post(joining);
+    world.advance(450);
+
+    assertThat(member.pipeline.acks().of(joining)).isEmpty();
+    assertThat(sent).containsExactly("11s first 1", "311s first 2", "336s second 1");
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"NOT_ANSWERED", "NOT_DELIVERED"})
   void aRequestThatReachesNobodyStartsTheNextStep(Receipt.State state) {

@@ -1,10 +1,12 @@
 package tocsin.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,11 +18,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
 import tocsin.alert.DirectAlerts;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Acknowledgements;
 import tocsin.incident.Note;
+import tocsin.incident.Notes;
 import tocsin.incident.Taking;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -91,6 +95,66 @@ class RespondersTest {
     on.until(60 + WINDOW + 1_000);
     assertThat(on.sent()).containsExactly("30s ana", "330s ana", "1860s ana", "2760s ben");
     assertThat(firstSent(on, "ana", joining)).isEqualTo(330);
+  }
+
+  @Test
+  void aJoiningAlertThatIsRefusedEscalatesLikeAnyOther() {
+    taken();
+    on.failing.put("ana", OnCallWorld.REFUSED);
+    Alert joining = fire(on, "Errors", "1");
+    on.until(1_300);
+    assertThat(firstSent(on, "lead", joining)).isBetween(330L, 400L);
+    assertThat(firstSent(on, "ben", joining)).isEqualTo(330 + 900);
+    assertThat(on.first().pipeline.acks().of(joining)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aJoiningAlertIsCoveredOnlyOnceABackupWhoTookTheGroupHasIt(boolean isReached) {
+    start(on, 3);
+    Alert first = fire(on, "Errors", "0");
+    on.until(1_000);
+    take(on, "ben", List.of(first));
+    if (!isReached) {
+      on.failing.put("ben", OnCallWorld.REFUSED);
+    }
+    Alert joining = fire(on, "Errors", "1");
+    on.until(1_400);
+    assertThat(firstSent(on, "ben", joining))
+        .isEqualTo(isReached ? firstSent(on, "ana", joining) : Long.MAX_VALUE);
+    assertThat(firstSent(on, "ana", joining)).isLessThan(1_400);
+    assertThat(on.first().pipeline.acks().of(joining).isPresent()).isEqualTo(isReached);
+  }
+
+  @Test
+  void aReplacedPodThatInheritsItsTimerWakesNoBackup() {
+    taken();
+    Alert replaced = fire(on, "Errors", "1");
+    on.until(1_400);
+    on.resolve(replaced);
+    Alert next = fire(on, "Errors", "2");
+    on.until(1_800);
+    assertThat(firstSent(on, "ana", next)).isEqualTo(1_530);
+    assertThat(firstSent(on, "ben", next)).isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void notesOnLargeGroupsAreRefusedBeyondABudgetAndSmallOnesAreNot() {
+    Alert first = taken();
+    Notes notes = on.first().pipeline.responders().notes();
+    on.members.stream().skip(1).forEach(World.Member::kill);
+    List<Alert> group = Collections.nCopies(10_000, first);
+    assertThatThrownBy(
+            () -> {
+              for (int i = 0; i < 500; i++) {
+                var _ = notes.add("large" + i, group, "bot", "Restarted");
+                on.world.advance(1);
+              }
+            })
+        .hasMessageContaining("already list 4000000 alerts");
+    var _ = notes.add("small", List.of(first), "ana", "Failing over");
+    on.world.advance(1);
+    assertThat(notes.of(List.of(first))).hasSize(401).last().returns("ana", Note::by);
   }
 
   @ParameterizedTest

@@ -138,7 +138,7 @@ final class AlertList {
           case RESOLVED -> "Resolved";
         };
     var blocks = new ArrayList<Block>();
-    blocks.add(new Block(Style.SECTION, all.size() == 1 ? title : title + " (" + all.size() + ")"));
+    blocks.add(new Block(Style.SECTION, title + " (" + all.size() + ")"));
     for (List<Entry> kind : kinds.values()) {
       List<Entry> shown = kind.stream().filter(listed::contains).toList();
       if (shown.isEmpty() || shown.getFirst().change() != change) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import tocsin.alert.Alert;
+import tocsin.alert.Severity;
 import tocsin.integration.TextLimit;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
@@ -28,7 +29,7 @@ final class DefaultText {
 
   private final SendRequest request;
 
-  /// Most urgent first.
+  /// Those that need the recipient first, and the most severe of them at the front.
   private final List<Alert> firing;
 
   DefaultText(SendRequest request) {
@@ -37,7 +38,11 @@ final class DefaultText {
     this.firing =
         notification.alerts().stream()
             .filter(alert -> !alert.isResolved(notification.now()))
-            .sorted(Comparator.comparing(request::urgency))
+            .sorted(
+                Comparator.comparing((Alert alert) -> !request.urgency(alert).wakes())
+                    .thenComparing(alert -> request.urgency(alert) == Urgency.ACKNOWLEDGED)
+                    .thenComparingInt(alert -> Severity.rank(alert.labels().get("severity")))
+                    .thenComparing(request::urgency))
             .toList();
   }
 

@@ -112,7 +112,7 @@ final class SlackLayoutTest {
             "k8wzt waits",
             "█ Now",
             "x2x9q waits",
-            "*Resolved*",
+            "*Resolved (1)*",
             "<https://runbooks.example.org/crash?a=1&amp;b=2|Runbook>",
             "|Acknowledge>",
             "|Silence>");

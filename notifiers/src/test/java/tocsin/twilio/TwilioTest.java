@@ -221,6 +221,21 @@ final class TwilioTest {
   }
 
   @Test
+  void theTextLeadsWithTheMostSevereAlertThatNeedsTheRecipient() throws Exception {
+    Alert slow = named("Slow");
+    Alert down = named("Down");
+    try (var sink = new Sink(QUEUED)) {
+      notifier(sink, "mode: sms")
+          .send(
+              SendRequest.first(
+                  Fixtures.notification(
+                      slow.labelled(slow.labels().with("severity", "warning")),
+                      down.labelled(down.labels().with("severity", "critical")))));
+      assertThat(form(sink)).startsWith("Body=Firing: Down.").contains("Also: Slow.");
+    }
+  }
+
+  @Test
   void aLongSummaryDoesNotPushOutTheOtherNames() throws Exception {
     try (var sink = new Sink(QUEUED)) {
       notifier(sink, "")

@@ -44,7 +44,7 @@ public record BacklogRouting(
     return keys(
         route,
         alert,
-        reach.of(route.receiver(), now).due(now).stream()
+        reach.of(route.receiver(), alert.labels(), now).due(now).stream()
             .map(Page::receiver)
             .collect(Collectors.toSet()));
   }

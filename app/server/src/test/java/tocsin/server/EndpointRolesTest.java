@@ -66,6 +66,7 @@ class EndpointRolesTest {
       POST /api/tocsin/v1/receivers/{name}/test editor
       POST /api/tocsin/v1/recurring-silences editor
       POST /api/tocsin/v1/replay editor
+      POST /api/tocsin/v1/schedules/away editor
       POST /api/tocsin/v1/schedules/{name: .+}/overrides editor
       POST /api/tocsin/v1/shadow/webhook editor
       POST /api/tocsin/v1/slack/actions viewer

@@ -174,7 +174,8 @@ public final class TeamRoutesReader {
         source.standalone() ? routes.read(fields).map(Route::spec) : routes.readSubtree(fields);
     Optional<Duration> resolveTimeout =
         source.standalone() ? Optional.of(resolveTimeout(withGlobal)) : Optional.empty();
-    OnCallConfig onCall = source.standalone() ? OnCallConfig.NONE : onCall(source, fields, names);
+    OnCallConfig onCall =
+        source.standalone() ? OnCallConfig.NONE : onCall(source, fields, names, intervals.keySet());
     fields.done(source.standalone() ? "an uploaded configuration" : "a team's routes");
     if (!fields.problems().isEmpty()) {
       return Optional.empty();
@@ -208,15 +209,22 @@ public final class TeamRoutesReader {
             .map(each -> each.name().substring(source.prefix().length()))
             .collect(Collectors.toSet());
     Optional<Fields> fields = parse(text, source, problems);
-    Optional<OnCallConfig> onCall = fields.map(top -> onCall(source, top, names));
+    Set<String> intervals =
+        routing.timeIntervals().keySet().stream()
+            .map(name -> name.substring(source.prefix().length()))
+            .collect(Collectors.toSet());
+    Optional<OnCallConfig> onCall = fields.map(top -> onCall(source, top, names, intervals));
     fields.ifPresent(top -> top.done("an on-call configuration"));
     return problems.isEmpty() ? onCall : Optional.empty();
   }
 
-  private static OnCallConfig onCall(Source source, Fields top, Set<String> names) {
+  private static OnCallConfig onCall(
+      Source source, Fields top, Set<String> names, Set<String> intervals) {
     OnCallReader reader = OnCallReader.ofTeam(top, source);
     reader.checkReceivers(names);
-    return reader.config(OutboxReader.readTeam(top, reader, source.prefix(), names));
+    var policies = OutboxReader.readTeam(top, reader, source.prefix(), names);
+    reader.checkIntervals(intervals);
+    return reader.config(policies);
   }
 
   private static Duration resolveTimeout(Fields top) {

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import tocsin.config.RoutingFragment;
 import tocsin.config.TimeIntervalReader;
 import tocsin.http.HttpConfigReader;
@@ -26,6 +27,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
 import tocsin.labels.Scope;
+import tocsin.oncall.Addresses;
 import tocsin.oncall.Heartbeat;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Person;
@@ -33,6 +35,7 @@ import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.ScheduleNotices;
 import tocsin.oncall.Step;
+import tocsin.oncall.StepFilter;
 import tocsin.oncall.TeamPolicy;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
@@ -58,6 +61,7 @@ public final class OnCallReader {
   private final HttpConfigReader http;
 
   private final List<Use> receivers = new ArrayList<>();
+  private final List<Use> intervals = new ArrayList<>();
   private final Map<String, List<Step>> steps = new HashMap<>();
   private Optional<List<Step>> defaultSteps = Optional.empty();
   private Map<String, Person> people = Map.of();
@@ -65,7 +69,7 @@ public final class OnCallReader {
   private Map<String, Heartbeat> heartbeats = Map.of();
   private Set<String> scheduleNames = Set.of();
 
-  /// A field that names a receiver.
+  /// A field that names a receiver or a time interval.
   private record Use(Fields fields, String key, String name) {}
 
   private OnCallReader(String prefix, Optional<Scope> scope, Path folder) {
@@ -93,8 +97,18 @@ public final class OnCallReader {
           scheduleNames = section.fields("schedules").map(Fields::keys).orElse(Set.of());
           heartbeats = named(section, "heartbeats", prefix, MAX_HEARTBEAT_NAME, this::heartbeat);
           section.done("on_call");
+          people.forEach((name, person) ->
+              address(Addresses.ofPerson(prefix + name), new Step.ToPerson(person)));
+          schedules
+              .keySet()
+              .forEach(
+                  name -> address(Addresses.ofSchedule(name), new Step.ToSchedule(name, false)));
         });
     return this;
+  }
+
+  private void address(String name, Step.Target target) {
+    steps.put(name, List.of(new Step(target, Duration.ZERO, Optional.empty())));
   }
 
   /// What has been read.
@@ -104,11 +118,18 @@ public final class OnCallReader {
 
   /// Reports the receivers of people and schedules that are not defined.
   public void checkReceivers(Set<String> defined) {
-    receivers.stream()
+    check(receivers, defined, "undefined receiver \"%s\" used in on_call");
+  }
+
+  /// Reports the time intervals of steps that are not defined.
+  public void checkIntervals(Set<String> defined) {
+    check(intervals, defined, "undefined time interval \"%s\" used in a step");
+  }
+
+  private static void check(List<Use> uses, Set<String> defined, String problem) {
+    uses.stream()
         .filter(use -> !defined.contains(use.name()))
-        .forEach(use ->
-            use.fields()
-                .problem(use.key(), "undefined receiver \"" + use.name() + "\" used in on_call"));
+        .forEach(use -> use.fields().problem(use.key(), problem.replace("%s", use.name())));
   }
 
   static <T> Map<String, T> named(
@@ -151,7 +172,8 @@ public final class OnCallReader {
           new Person.Contact(
               receiver(step, "receiver"),
               step.duration("after").orElse(Duration.ZERO),
-              interval(step, "every")));
+              interval(step, "every"),
+              filter(step)));
       step.done("notify");
     }
     if (contacts.isEmpty() || contacts.size() > MAX_STEPS) {
@@ -378,7 +400,8 @@ public final class OnCallReader {
       Step.Target target = target(fields);
       Optional<Duration> after = fields.duration("after");
       require(fields, "after", "the time to wait for an acknowledgement, such as 15m");
-      read.add(new Step(target, after.orElse(Duration.ZERO), interval(fields, "every")));
+      read.add(
+          new Step(target, after.orElse(Duration.ZERO), interval(fields, "every"), filter(fields)));
       fields.done("escalations");
     }
     if (read.size() > MAX_STEPS) {
@@ -387,24 +410,43 @@ public final class OnCallReader {
     return List.copyOf(read);
   }
 
+  private StepFilter filter(Fields step) {
+    return new StepFilter(
+        SilencesReader.matchers(step),
+        intervals(step, "active_time_intervals"),
+        intervals(step, "mute_time_intervals"));
+  }
+
+  private List<String> intervals(Fields step, String key) {
+    List<String> names = step.texts(key);
+    names.forEach(name -> intervals.add(new Use(step, key, name)));
+    return names.stream().map(prefix::concat).toList();
+  }
+
   private Step.Target target(Fields step) {
     String receiver = step.text("receiver", "");
+    String person = step.text("person", "");
     String schedule = step.text("schedule", "");
     Optional<Boolean> next = step.bool("next");
-    if (schedule.isEmpty()) {
-      if (receiver.isEmpty()) {
-        step.problem("receiver", "receiver is missing in escalations; set it or schedule");
-      } else if (next.isPresent()) {
-        step.problem("next", "applies only to a step with a schedule");
-      }
-      return new Step.ToReceiver(prefix + receiver);
-    }
-    if (!receiver.isEmpty()) {
-      step.problem("schedule", "set only one of receiver and schedule");
-    } else if (!scheduleNames.contains(schedule)) {
+    long targets = Stream.of(receiver, person, schedule).filter(name -> !name.isEmpty()).count();
+    if (targets == 0) {
+      step.problem("receiver", "receiver is missing in escalations; set it, person or schedule");
+    } else if (targets > 1) {
+      step.problem(
+          schedule.isEmpty() ? "person" : "schedule",
+          "set only one of receiver, person and schedule");
+    } else if (next.isPresent() && schedule.isEmpty()) {
+      step.problem("next", "applies only to a step with a schedule");
+    } else if (!schedule.isEmpty() && !scheduleNames.contains(schedule)) {
       step.problem("schedule", "undefined schedule \"" + schedule + "\" used in escalations");
+    } else if (!person.isEmpty() && !people.containsKey(person)) {
+      step.problem("person", "undefined person \"" + person + "\"; add them to on_call.people");
     }
-    return new Step.ToSchedule(prefix + schedule, next.orElse(false));
+    if (!schedule.isEmpty()) {
+      return new Step.ToSchedule(prefix + schedule, next.orElse(false));
+    }
+    Person named = people.get(person);
+    return named == null ? new Step.ToReceiver(prefix + receiver) : new Step.ToPerson(named);
   }
 
   private String receiver(Fields fields, String key) {

@@ -82,12 +82,14 @@ public record Settings(
   /// @param mustache overrides of receiver fields
   /// @param alerting external Alertmanagers
   /// @param names validates the receiver names in `outbox` and `on_call` against the defined ones
+  /// @param intervals the same for the time intervals of steps
   public record Outgoing(
       DeliveryPolicies terms,
       Destinations destinations,
       MustacheFields mustache,
       Alerting alerting,
-      Consumer<Set<String>> names) {
+      Consumer<Set<String>> names,
+      Consumer<Set<String>> intervals) {
     /// The defaults.
     public static final Outgoing DEFAULTS =
         new Outgoing(
@@ -95,6 +97,7 @@ public record Settings(
             Destinations.DEFAULT,
             MustacheFields.NONE,
             Alerting.NONE,
+            _ -> {},
             _ -> {});
   }
 

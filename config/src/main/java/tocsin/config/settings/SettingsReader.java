@@ -69,7 +69,8 @@ final class SettingsReader {
             DestinationsReader.read(top),
             MustacheFields.read(top),
             new AlertingReader(folder).read(top),
-            outbox.names().andThen(onCall::checkReceivers).andThen(problems.names()));
+            outbox.names().andThen(onCall::checkReceivers).andThen(problems.names()),
+            onCall::checkIntervals);
     Storages storages = new StoragesReader(folder).read(top);
     Otlp otlp = OtlpReader.read(top);
     SilenceSettings silences =

@@ -105,7 +105,7 @@ paths:
   /receiver:
     get:
       summary: A receiver
-      parameters: [{name: name, in: query, required: true, description: A receiver name, schema: {type: string}, example: team}]
+      parameters: [{name: name, in: query, required: true, description: A receiver name, schema: {type: string}, example: team}, {name: labels, in: query, description: "Show the steps for an alert with these name=value pairs, separated by commas", schema: {type: string}}, {name: at, in: query, description: "Show the steps at this time", schema: {type: string}}]
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
     post:
       summary: "Test a receiver, retry or discard a notification, or render a template"
@@ -314,6 +314,7 @@ paths:
                 endsAt: {type: string, description: "RFC 3339, or a local time of the schedule"}
                 comment: {type: string}
                 delete: {type: string, description: The ID of an override to end}
+                away: {type: string, description: "A person to remove from all their schedules, instead of schedule and remove"}
             example: {schedule: database, add: ben, endsAt: "2100-01-01T09:00"}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /recurring-silences:
@@ -462,7 +463,7 @@ paths:
       responses: {"200": {$ref: "#/components/responses/Page"}, default: {$ref: "#/components/responses/PageError"}}
     post:
       summary: Add a note, or page somebody
-      x-example-status: 422
+      x-example-status: 303
       requestBody:
         required: true
         content:

@@ -176,6 +176,18 @@ paths:
       responses:
         "200": {description: OK, content: {text/calendar: {schema: {type: string}}}}
         default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/schedules/away:
+    post:
+      summary: Remove or replace a person in all their schedules for a time
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {type: object, required: [person, endsAt], properties: {person: {type: string}, cover: {type: string}, startsAt: {type: string}, endsAt: {type: string}, comment: {type: string}, createdBy: {type: string}}}
+            example: {person: ana, cover: ben, endsAt: "2100-01-01T00:00:00Z", comment: Holiday}
+      responses:
+        "201": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ShiftChanges"}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/schedules/{name}/overrides:
     post:
       summary: Add, remove or replace a person for a time
@@ -186,7 +198,7 @@ paths:
             schema: {type: object, properties: {add: {type: string}, remove: {type: string}, startsAt: {type: string}, endsAt: {type: string}, comment: {type: string}, createdBy: {type: string}}}
             example: {add: ben, remove: ana, endsAt: "2100-01-01T00:00:00Z", comment: Holiday}
       responses:
-        "201": {description: OK, content: {application/json: {schema: {type: object, properties: {id: {type: string}}}}}}
+        "201": {description: OK, content: {application/json: {schema: {$ref: "#/components/schemas/ShiftChanges"}}}}
         default: {$ref: "#/components/responses/TocsinError"}
     get:
       summary: List current and future overrides
@@ -446,9 +458,8 @@ paths:
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/pages:
     post:
-      summary: Page a receiver until somebody acknowledges
+      summary: "Page a receiver, a person or a schedule until somebody acknowledges"
       description: A fingerprint or matchers name the alert that it is about, if there is one.
-      x-example-status: 400
       requestBody:
         required: true
         content:
@@ -576,7 +587,7 @@ paths:
   /api/tocsin/v1/receivers/steps:
     get:
       summary: List whom each receiver would page for a new alert
-      parameters: [{name: name, in: query, description: "Default: all receivers", schema: {type: string}}, {name: at, in: query, description: "Default: now", schema: {type: string}}]
+      parameters: [{name: name, in: query, description: "Default: all receivers", schema: {type: string}}, {name: at, in: query, description: "Default: now", schema: {type: string}}, {name: label, in: query, description: "A label of the alert, as name=value; repeatable. Without any, every step is listed", schema: {type: string}}]
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: array, items: {$ref: "#/components/schemas/ReceiverSteps"}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
@@ -962,13 +973,32 @@ components:
               until: {type: string, format: date-time}
     Note:
       type: object
-      required: [createdBy, text, createdAt, labels, alerts]
+      required: [createdBy, text, createdAt, labels, alerts, alertCount]
       properties:
         createdBy: {type: string}
         text: {type: string}
         createdAt: {type: string, format: date-time}
         labels: {type: object, additionalProperties: {type: string}, description: Those that its alerts share}
-        alerts: {type: array, items: {type: string}, description: Fingerprints}
+        alerts: {type: array, items: {type: string}, description: The first 100 fingerprints}
+        alertCount: {type: integer}
+    ShiftChanges:
+      type: object
+      required: [id, schedule, changes, warnings]
+      properties:
+        id: {type: string, description: The override's ID}
+        schedule: {type: string}
+        changes:
+          type: array
+          description: The first 100 periods in which other people are on call
+          items:
+            type: object
+            required: [startsAt, endsAt, before, after]
+            properties:
+              startsAt: {type: string, format: date-time}
+              endsAt: {type: string, format: date-time}
+              before: {type: array, items: {type: string}}
+              after: {type: array, items: {type: string}}
+        warnings: {type: array, items: {type: string}}
     ManualPage:
       type: object
       required: [fingerprint, receiver, createdBy, note, createdAt, answeredBy]

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Note;
-import tocsin.incident.Notes;
 import tocsin.incident.TakenGroups;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Scope;
@@ -126,9 +125,12 @@ public final class PipelineAckService implements AckService {
   public List<Note> notes() throws InterruptedException {
     Optional<Scope> scope = RequestScope.current();
     Responders responders = part.pipeline().responders();
-    Notes notes = responders.notes();
     return LoopCalls.await(
-            part.loop().ask(() -> notes.of(responders.firing(notes.alerts(), scope))))
+            part.loop()
+                .ask(() ->
+                    responders
+                        .notes()
+                        .ofAll(id -> responders.firing(List.of(id), scope).stream().findFirst())))
         .stream()
         .filter(note -> note.isVisibleTo(scope))
         .toList();

@@ -68,7 +68,8 @@ final class SlackDeliveryTest {
     JsonNode joined = slack.await(POST, "Disk on c, b");
     assertThat(joined.path("reply_broadcast").asBoolean()).isTrue();
     assertThat(joined.toString())
-        .containsSubsequence("*New*", "🔴 c", "*Still firing*", "🔴 b", "*Resolved*", "✅ a");
+        .containsSubsequence(
+            "*New (1)*", "🔴 c", "*Still firing (1)*", "🔴 b", "*Resolved (1)*", "✅ a");
   }
 
   @Test
@@ -106,11 +107,13 @@ final class SlackDeliveryTest {
     member.silence("Disk");
     member.fire("Disk/unseen");
     member.resolve("Disk/a");
-    assertThat(slack.await(EDIT, "[RESOLVED] Disk on a").toString()).contains("elsewhere: 1 alert");
+    // Flushes pass, and none may say "resolved" while b fires.
+    member.fire("Other/c");
+    slack.await(POST, "Other on c");
     member.resolve("Disk/b", "Disk/unseen");
-    assertThat(slack.await(EDIT, "[RESOLVED] Disk on b").toString())
+    assertThat(slack.await(EDIT, "[RESOLVED] Disk on a, b").toString())
         .doesNotContain("elsewhere", "unseen");
-    assertThat(slack.received(EDIT)).hasSize(2);
+    assertThat(slack.received(EDIT)).hasSize(1);
     assertThat(slack.received(POST)).hasSize(1);
   }
 

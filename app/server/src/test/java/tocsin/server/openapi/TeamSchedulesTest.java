@@ -49,6 +49,19 @@ final class TeamSchedulesTest {
 
       TwoTeams.succeeded(owner.send("DELETE", overrides + "/" + id));
       assertThat(owner.json(ALL).at("/0/onCall")).isEmpty();
+
+      String away = "{'person':'ana','endsAt':'2100-01-01T00:00:00Z'}";
+      assertThat(owner.post(overrides, body).body()).contains("\"before\":[],\"after\":[\"ana\"]");
+      assertThat(other.post(ALL + "/away", away).body()).contains("is in no schedule");
+      assertThat(owner.post(ALL + "/away", away).body())
+          .contains("nobody is on call for beta/b-routes/db");
+      assertThat(owner.json(ALL).at("/0/onCall")).isEmpty();
+
+      String pages = "/api/tocsin/v1/pages";
+      String page = "{'receiver':'ana','note':'Are you there?'}";
+      assertThat(other.post(pages, page).statusCode()).isEqualTo(400);
+      assertThat(TwoTeams.field("receiver", owner.post(pages, page)))
+          .isEqualTo("person:beta/b-routes/ana");
     }
   }
 

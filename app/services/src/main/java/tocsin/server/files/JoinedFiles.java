@@ -1,6 +1,7 @@
 package tocsin.server.files;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import tocsin.config.alertmanager.AlertmanagerFile;
 import tocsin.config.settings.Scopes;
 import tocsin.config.settings.Settings;
 import tocsin.oncall.DeadEnd;
+import tocsin.oncall.OnCallAdvice;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.ConfiguredReach;
@@ -105,6 +107,7 @@ public record JoinedFiles(
   public List<String> advisories() {
     var advisories = new ArrayList<String>();
     FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
+    advisories.addAll(OnCallAdvice.of(onCall, reach(), Instant.now()));
     for (SecretFile secret : server.secrets()) {
       SecretFile.State state = secret.state();
       if (state != SecretFile.State.MISSING) {
@@ -121,7 +124,8 @@ public record JoinedFiles(
 
   /// Where the alerts of each receiver can go, as far as the files say.
   public ReceiverGraph reach() {
-    return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall);
+    return ConfiguredReach.offline(pipeline.receivers(), pipeline.outbox(), onCall)
+        .during(pipeline.timeIntervals());
   }
 
   /// The settings of `tocsin.yml`.

@@ -53,7 +53,10 @@ public record ServerFiles(
             .read(file, text, tocsin.outgoing().mustache(), problems)
             .map(read -> read.with(tocsin.outgoing().terms()));
     int known = problems.warnings().size();
-    routing.ifPresent(read -> tocsin.outgoing().names().accept(names(read)));
+    routing.ifPresent(read -> {
+      tocsin.outgoing().names().accept(names(read));
+      tocsin.outgoing().intervals().accept(read.pipeline().timeIntervals().keySet());
+    });
     List<RuleGroupSpec> rules = ruleReader.get();
     List<PerSource> perSource = own.settings().perSource();
     own.path().ifPresent(path -> checkPerSource(path, perSource, rules, tocsin, problems));

@@ -58,7 +58,7 @@ public final class NoteCommand implements Callable<Integer> {
           note.createdBy(),
           note.createdAt(),
           note.text(),
-          note.alerts().size(),
+          note.alertCount(),
           new TreeMap<>(note.labels()));
     }
     table.print(globals.streams().out());

@@ -16,10 +16,12 @@ import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.PageResponse;
 
-/// `page`: pages a receiver by hand, or lists who has answered.
+/// `page`: pages somebody by hand, or lists who has answered.
 @Command(
     name = "page",
-    description = "Page a receiver until somebody acknowledges; without arguments, list the pages.")
+    description =
+        "Page a receiver, a person or a schedule until somebody acknowledges; without arguments,"
+            + " list the pages.")
 public final class PageCommand implements Callable<Integer> {
   private static final String PATH = "/pages";
 
@@ -30,7 +32,10 @@ public final class PageCommand implements Callable<Integer> {
   @Option(names = "--note", description = "What you need from them.")
   String note = "";
 
-  @Parameters(index = "0", arity = "0..1", description = "The receiver's name.")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      description = "The name of a receiver, a person or a schedule.")
   String receiver = "";
 
   @Parameters(

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import tocsin.config.SecretFile;
 import tocsin.config.alertmanager.TeamRoutesReader;
 import tocsin.oncall.ReceiverGraph;
-import tocsin.oncall.Schedule;
+import tocsin.oncall.StepFilter;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.routing.Route;
 import tocsin.server.files.JoinedFiles;
@@ -61,6 +61,7 @@ final class UnusedNotes {
           intervals.addAll(route.muteTimeIntervals());
           intervals.addAll(route.activeTimeIntervals());
         });
+    files.onCall().filters().flatMap(StepFilter::intervals).forEach(intervals::add);
     for (String section : List.of("mute_time_intervals", "time_intervals")) {
       addUnused(
           top.items(section),
@@ -130,13 +131,11 @@ final class UnusedNotes {
   private static Set<String> usedReceivers(JoinedFiles files) {
     var used = new HashSet<>(ConfiguredReach.routed(files.pipeline().route()));
     used.addAll(files.reach().othersOfAll(used));
-    for (Schedule schedule : files.onCall().schedules().values()) {
-      used.add(schedule.fallback());
-      schedule
-          .people()
-          .values()
-          .forEach(person -> person.contacts().forEach(contact -> used.add(contact.receiver())));
-    }
+    files.onCall().schedules().values().forEach(schedule -> used.add(schedule.fallback()));
+    files
+        .onCall()
+        .people()
+        .forEach(person -> person.contacts().forEach(to -> used.add(to.receiver())));
     used.add(DISCARDING);
     return used;
   }

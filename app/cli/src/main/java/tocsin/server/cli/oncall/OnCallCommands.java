@@ -13,19 +13,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TimeArgument;
 import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.HeartbeatResponse;
-import tocsin.server.responses.IdResponse;
 import tocsin.server.responses.OpenGroupResponse;
 import tocsin.server.responses.OverrideResponse;
 import tocsin.server.responses.ScheduleResponse;
+import tocsin.server.responses.ShiftChangesResponse;
 import tocsin.server.responses.ShiftResponse;
 
 /// `on-call`: shows schedules and heartbeats, and manages overrides.
@@ -50,6 +52,7 @@ public final class OnCallCommands {
         .addSubcommand(commands.new Open())
         .addSubcommand(commands.new Overrides())
         .addSubcommand(commands.new AddOverride())
+        .addSubcommand(commands.new Away())
         .addSubcommand(commands.new EndOverride())
         .addSubcommand(commands.new ListHeartbeats());
   }
@@ -153,6 +156,42 @@ public final class OnCallCommands {
         description = "Who goes off call, or is replaced.")
     private @Nullable String remove;
 
+    @Mixin private Period period = new Period();
+
+    @Override
+    public void run() {
+      JsonNode created =
+          globals
+              .own()
+              .post(
+                  path(schedule) + "/overrides",
+                  period.body().put("add", add).put("remove", remove));
+      report(created, List.of(TocsinApi.read(created, ShiftChangesResponse.class)));
+    }
+  }
+
+  @Command(name = "away", description = "Remove or replace a person in all their schedules.")
+  final class Away implements Runnable {
+    @Parameters(index = "0", paramLabel = "<person>", description = "Who is away.")
+    private String person = "";
+
+    @Option(names = "--cover", paramLabel = "<person>", description = "Who takes their shifts.")
+    private @Nullable String cover;
+
+    @Mixin private Period period = new Period();
+
+    @Override
+    public void run() {
+      JsonNode created =
+          globals
+              .own()
+              .post("/schedules/away", period.body().put("person", person).put("cover", cover));
+      report(created, TocsinApi.readAll(created, ShiftChangesResponse.class));
+    }
+  }
+
+  /// The options of a new override.
+  final class Period {
     @Option(names = "--start", paramLabel = "<time>", description = TIME)
     private @Nullable String start;
 
@@ -169,26 +208,35 @@ public final class OnCallCommands {
         description = "The reason.")
     private @Nullable String comment;
 
-    @Override
-    public void run() {
+    ObjectNode body() {
       ObjectNode body =
           Json.MAPPER
               .createObjectNode()
-              .put("add", add)
-              .put("remove", remove)
               .put("comment", comment)
               .put("createdBy", System.getProperty("user.name"));
       Stream.concat(time("startsAt", start, null), time("endsAt", end, start))
           .forEach(each -> body.put(each.getKey(), each.getValue()));
-      JsonNode created = globals.own().post(path(schedule) + "/overrides", body);
-      globals
-          .streams()
-          .out()
-          .print(
-              (globals.wantsJson()
-                      ? created.toString()
-                      : TocsinApi.read(created, IdResponse.class).id())
-                  + "\n");
+      return body;
+    }
+  }
+
+  /// The standard output has only the IDs, for scripts.
+  private void report(JsonNode response, List<ShiftChangesResponse> created) {
+    if (globals.wantsJson()) {
+      globals.streams().out().print(response + "\n");
+      return;
+    }
+    for (ShiftChangesResponse each : created) {
+      globals.streams().out().print(each.id() + "\n");
+      each.changes()
+          .forEach(change ->
+              globals
+                  .streams()
+                  .err()
+                  .printf(
+                      "%s: %s from %s to %s\n",
+                      each.schedule(), change.words(), change.startsAt(), change.endsAt()));
+      globals.streams().warn(each.warnings());
     }
   }
 

@@ -3,14 +3,20 @@ package tocsin.server.cli.outbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.CommandGroup;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
+import tocsin.server.cli.command.TimeArgument;
 import tocsin.server.cli.command.TocsinApi;
 import tocsin.server.cli.output.Table;
 import tocsin.server.responses.IntegrationResponse;
@@ -66,8 +72,20 @@ public final class ReceiverCommands {
   static final class Test implements Callable<Integer> {
     private final Globals globals;
 
-    @Parameters(arity = "1", description = "The receiver's name.")
+    @Parameters(index = "0", description = "The receiver's name.")
     private String name = "";
+
+    @Parameters(
+        index = "1..*",
+        arity = "0..*",
+        description = "List only the steps for an alert with these labels, each as name=value.")
+    private List<String> labels = List.of();
+
+    @Option(
+        names = "--at",
+        paramLabel = "<time>",
+        description = "List the steps at this time (default: now).")
+    private Optional<String> at = Optional.empty();
 
     Test(Globals globals) {
       this.globals = globals;
@@ -75,18 +93,31 @@ public final class ReceiverCommands {
 
     @Override
     public Integer call() {
+      var query = new ArrayList<>(List.of(Map.entry("name", name)));
+      labels.forEach(label -> query.add(Map.entry("label", label)));
+      at.map(text -> TimeArgument.parse(text, Instant.now(), ZoneId.systemDefault()))
+          .ifPresent(time -> query.add(Map.entry("at", time.toString())));
+      boolean isChosen = query.size() > 1;
+      String path = "/receivers/steps" + QueryString.of(query);
+      JsonNode chains = isChosen ? globals.own().get(path) : globals.own().optional(path);
       // The server waits for the outcome of each call and SMS.
       JsonNode tested =
           globals
               .own()
               .postSlow("/receivers/test?name=" + QueryString.encode(name), Duration.ofMinutes(3));
-      JsonNode chains = globals.own().optional("/receivers/steps?name=" + QueryString.encode(name));
       List<StepsResponse.Step> steps =
           TocsinApi.readAll(chains, StepsResponse.class).stream()
               .flatMap(each -> each.steps().stream())
               .toList();
       if (tested.isEmpty() && steps.isEmpty()) {
-        globals.streams().out().print(name + " has no integrations, so it sends nothing\n");
+        globals
+            .streams()
+            .out()
+            .print(
+                name
+                    + " has no integrations"
+                    + (isChosen ? " and no step for this alert" : "")
+                    + ", so it sends nothing\n");
       }
       boolean allSucceeded = true;
       for (ReceiverTestResponse each : TocsinApi.readAll(tested, ReceiverTestResponse.class)) {
@@ -111,7 +142,9 @@ public final class ReceiverCommands {
           .out()
           .print(
               name
-                  + " would escalate as follows now. Test these receivers by name"
+                  + " would escalate as follows "
+                  + at.map(time -> "at " + time).orElse("now")
+                  + ". Test these receivers by name"
                   + " to send to them.\n");
       var table = new Table("After", "Every", "Receiver", "Reason");
       for (StepsResponse.Step each : steps) {

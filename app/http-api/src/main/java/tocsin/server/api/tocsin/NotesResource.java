@@ -5,6 +5,7 @@ import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Response;
+import java.util.List;
 import java.util.function.Function;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
@@ -19,6 +20,9 @@ import tocsin.server.responses.NoteResponse;
 @Path("/api/tocsin/v1/notes")
 @Scoped(Scoping.CONFINED)
 public final class NotesResource {
+  private static final int MAX_NOTES = 1_000;
+  private static final int MAX_ALERTS = 100;
+
   private final AckService acks;
   private final Alerting alerting;
   private final Function<String, Matcher> matchers;
@@ -30,10 +34,13 @@ public final class NotesResource {
     this.matchers = matchers;
   }
 
-  /// The notes on firing alerts, oldest first.
+  /// The latest notes on firing alerts, oldest first.
   @GET
   public Response list() throws InterruptedException {
-    return JsonAnswer.of(Lists.transform(acks.notes(), NotesResource::response));
+    List<Note> all = acks.notes();
+    return JsonAnswer.of(
+        Lists.transform(
+            all.subList(Math.max(0, all.size() - MAX_NOTES), all.size()), NotesResource::response));
   }
 
   @POST
@@ -57,6 +64,7 @@ public final class NotesResource {
         note.text(),
         note.at(),
         note.common().toMap(),
-        Lists.transform(note.alerts(), Fingerprint::toString));
+        note.alerts().stream().limit(MAX_ALERTS).map(Fingerprint::toString).toList(),
+        note.alerts().size());
   }
 }

@@ -7,10 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.labels.Quoting;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.Addresses;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Handoffs;
@@ -28,31 +30,54 @@ public record PageService(
     Alerting alerting,
     BooleanSupplier isSupported,
     String externalUrl) {
-  /// The receivers that can be paged: the caller's own, and those that lead to a schedule.
+  /// What can be paged: the caller's own receivers, those that lead to a schedule, every schedule,
+  /// and the people of the caller and of the server.
   public List<String> receivers() throws InterruptedException {
     Set<String> own =
         alerting.receivers().stream().map(Alerting.ReceiverView::name).collect(Collectors.toSet());
+    Optional<Scope> scope = RequestScope.current();
     return onLoop(() -> {
       ReceiverGraph reach = pipeline.onCallHost().reach();
-      return reach.working().stream()
-          .filter(name -> own.contains(name) || !reach.onCall(name, loop.now()).isEmpty())
-          .sorted()
+      return Stream.concat(
+              reach.working().stream()
+                  .filter(name -> own.contains(name) || !reach.onCall(name, loop.now()).isEmpty())
+                  .sorted(),
+              reach.addresses().stream()
+                  .filter(reach::canPage)
+                  .filter(name ->
+                      Addresses.isSchedule(name)
+                          || scope.isEmpty()
+                          || reach.scopeOf(name).map(scope.get()::includes).orElse(true))
+                  .sorted())
           .toList();
     });
   }
 
   /// Returns when the page is durable.
   ///
+  /// @param name a receiver, an address, or the name of just one person or schedule
   /// @throws IllegalArgumentException for the user, if nothing was sent
-  public PagesByHand.Sent page(String receiver, String by, String note, Optional<Alert> about)
+  public PagesByHand.Sent page(String name, String by, String note, Optional<Alert> about)
       throws InterruptedException {
     List<String> known = receivers();
-    if (!known.contains(receiver)) {
+    List<String> meant =
+        known.contains(name)
+            ? List.of(name)
+            : pipeline.onCallHost().reach().addressesOf(name).stream()
+                .filter(known::contains)
+                .toList();
+    if (meant.size() != 1) {
       throw new IllegalArgumentException(
-          "%s is no receiver that reaches somebody; expected one of: %s"
+          "%s %s; expected one of: %s"
               .formatted(
-                  Quoting.quote(receiver), String.join(", ", known.stream().limit(20).toList())));
+                  Quoting.quote(name),
+                  meant.isEmpty()
+                      ? "is no receiver, person or schedule that reaches somebody"
+                      : "has several meanings",
+                  String.join(
+                      ", ", (meant.isEmpty() ? known : meant).stream().limit(20).toList())));
     }
+    String receiver = meant.getFirst();
     if (!isSupported.getAsBoolean()) {
       throw new IllegalArgumentException(
           "a member runs a version before 0.8.0, which would page the wrong receiver");

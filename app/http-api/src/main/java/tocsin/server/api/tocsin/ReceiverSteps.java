@@ -1,10 +1,14 @@
 package tocsin.server.api.tocsin;
 
+import com.google.common.base.CharMatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import tocsin.duration.DurationText;
-import tocsin.oncall.Page;
+import tocsin.labels.Labels;
+import tocsin.labels.LabelsBuilder;
+import tocsin.labels.Quoting;
+import tocsin.oncall.Chain;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.server.responses.StepsResponse;
 
@@ -12,25 +16,41 @@ import tocsin.server.responses.StepsResponse;
 public final class ReceiverSteps {
   private ReceiverSteps() {}
 
+  /// Reads labels that are each given as `name=value`.
+  ///
+  /// @throws IllegalArgumentException if one has another form
+  public static Labels labels(List<String> pairs) {
+    var labels = new LabelsBuilder();
+    for (String pair : pairs) {
+      String[] parts = pair.split("=", 2);
+      if (parts.length < 2 || parts[0].isBlank()) {
+        throw new IllegalArgumentException(
+            "expected a label such as severity=warning, got " + Quoting.quote(pair));
+      }
+      labels.set(parts[0].strip(), CharMatcher.anyOf("\" ").trimFrom(parts[1]));
+    }
+    return labels.build();
+  }
+
   /// The steps for an alert that is first flushed at a time. A team sees only those of its own
   /// receivers, since the server's name other people.
-  public static List<StepsResponse.Step> of(OutboxService outbox, String receiver, Instant at) {
+  ///
+  /// @param alert without labels, every step is listed
+  public static List<StepsResponse.Step> of(
+      OutboxService outbox, String receiver, Labels alert, Instant at) {
     ReceiverGraph reach = outbox.reach();
     if (reach.steps(receiver).isEmpty() || !outbox.isTestable(receiver)) {
       return List.of();
     }
-    return reach.of(receiver, at).pages().stream()
+    Chain chain = alert.isEmpty() ? reach.of(receiver, at) : reach.of(receiver, alert, at);
+    return chain.pages().stream()
         .map(page ->
             new StepsResponse.Step(
                 DurationText.format(Duration.between(at, page.first())),
                 page.every().map(DurationText::format).orElse(""),
                 page.receiver(),
                 reach.integrations(page.receiver()),
-                switch (page.cause()) {
-                  case Page.OnCall chosen -> chosen.person();
-                  case Page.Next chosen -> chosen.person();
-                  default -> "";
-                },
+                page.person().orElse(""),
                 page.describe(receiver)))
         .toList();
   }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Role;
 import tocsin.integration.WordingException;
+import tocsin.labels.Labels;
 import tocsin.notify.SendResult.Delivered;
 import tocsin.notify.SendResult.Refused;
 import tocsin.notify.SendResult.Retryable;
@@ -80,17 +81,25 @@ public final class ReceiversResource {
   @GET
   @Path("receivers/steps")
   public Response steps(
-      @QueryParam("name") @Nullable String name, @QueryParam("at") @DefaultValue("") String time) {
+      @QueryParam("name") @Nullable String name,
+      @QueryParam("at") @DefaultValue("") String time,
+      @QueryParam("label") List<String> labels) {
     Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
     List<String> names = outbox.receiverNames();
     if (name != null && !names.contains(name)) {
       throw JsonAnswer.refused(404, "there is no receiver \"" + name + "\"");
     }
+    Labels alert;
+    try {
+      alert = ReceiverSteps.labels(labels);
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, "label: " + e.getMessage());
+    }
     var all = new ArrayList<StepsResponse>();
     for (String each : name == null ? names : List.of(name)) {
       all.add(
           new StepsResponse(
-              each, outbox.reach().discards(each), ReceiverSteps.of(outbox, each, at)));
+              each, outbox.reach().discards(each), ReceiverSteps.of(outbox, each, alert, at)));
     }
     return JsonAnswer.of(all);
   }

@@ -46,16 +46,17 @@ import tocsin.server.responses.ShiftResponse;
 public final class SchedulesResource {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
-  private static final Set<String> FIELDS =
-      Set.of("add", "remove", "startsAt", "endsAt", "comment", "createdBy");
+  private static final Set<String> FIELDS = Set.of("startsAt", "endsAt", "comment", "createdBy");
   private static final Duration DEFAULT_PERIOD = Duration.ofDays(28);
 
   private final Rosters rosters;
   private final EventLoop loop;
   private final PageService pages;
+  private final OverrideService overrides;
 
   public SchedulesResource(Rosters rosters, EventLoop loop, PageService pages) {
     this.pages = pages;
+    this.overrides = new OverrideService(rosters, loop, pages.pipeline().onCallHost()::reach);
     this.rosters = rosters;
     this.loop = loop;
   }
@@ -160,11 +161,17 @@ public final class SchedulesResource {
   public Response add(@PathParam("name") String name, String body) throws InterruptedException {
     Roster roster = find(name);
     try {
-      Rosters.Request request = request(JSON.readTree(body));
-      String id = LoopCalls.await(loop, () -> rosters.add(roster.schedule(), request));
-      return JsonAnswer.of(201, new IdResponse(id));
-    } catch (JsonProcessingException e) {
-      throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
+      return JsonAnswer.of(201, overrides.add(roster.schedule(), request(body, "add", "remove")));
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
+    }
+  }
+
+  @POST
+  @Path("away")
+  public Response away(String body) throws InterruptedException {
+    try {
+      return JsonAnswer.of(201, overrides.away(request(body, "cover", "person")));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
@@ -182,9 +189,16 @@ public final class SchedulesResource {
     return JsonAnswer.of(new IdResponse(id));
   }
 
-  private Rosters.Request request(JsonNode posted) {
+  /// @param add the field that names who comes on call, and `remove` who goes off
+  private Rosters.Request request(String body, String add, String remove) {
+    JsonNode posted;
+    try {
+      posted = JSON.readTree(body);
+    } catch (JsonProcessingException e) {
+      throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
+    }
     for (var field : posted.properties()) {
-      if (!FIELDS.contains(field.getKey())) {
+      if (!FIELDS.contains(field.getKey()) && !List.of(add, remove).contains(field.getKey())) {
         throw JsonAnswer.refused(400, "unknown field " + Quoting.quote(field.getKey()));
       }
       if (!field.getValue().isTextual() && !field.getValue().isNull()) {
@@ -193,8 +207,8 @@ public final class SchedulesResource {
     }
     String user = Caller.current().name();
     return new Rosters.Request(
-        Optional.of(posted.path("add").asText("")).filter(text -> !text.isEmpty()),
-        Optional.of(posted.path("remove").asText("")).filter(text -> !text.isEmpty()),
+        Optional.of(posted.path(add).asText("")).filter(text -> !text.isEmpty()),
+        Optional.of(posted.path(remove).asText("")).filter(text -> !text.isEmpty()),
         time("startsAt", posted.path("startsAt").asText("")).orElseGet(loop::now),
         time("endsAt", posted.path("endsAt").asText(""))
             .orElseThrow(() -> JsonAnswer.refused(400, "endsAt is missing")),

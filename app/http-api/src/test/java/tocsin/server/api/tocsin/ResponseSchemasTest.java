@@ -46,6 +46,7 @@ import tocsin.server.responses.RuleFindingsResponse;
 import tocsin.server.responses.ScheduleResponse;
 import tocsin.server.responses.ShadowResponse;
 import tocsin.server.responses.ShadowRulesResponse;
+import tocsin.server.responses.ShiftChangesResponse;
 import tocsin.server.responses.ShiftResponse;
 import tocsin.server.responses.SilencePolicyResponse;
 import tocsin.server.responses.SourcesResponse;
@@ -134,10 +135,9 @@ class ResponseSchemasTest {
       case "GET schedules" -> ScheduleResponse[].class;
       case "GET schedules/{name}/shifts" -> ShiftResponse[].class;
       case "GET schedules/{name}/overrides" -> OverrideResponse[].class;
-      case "POST schedules/{name}/overrides",
-          "DELETE schedules/{name}/overrides/{id}",
-          "POST rollback" ->
-          IdResponse.class;
+      case "POST schedules/{name}/overrides" -> ShiftChangesResponse.class;
+      case "POST schedules/away" -> ShiftChangesResponse[].class;
+      case "DELETE schedules/{name}/overrides/{id}", "POST rollback" -> IdResponse.class;
       case "GET silence-policy" -> SilencePolicyResponse.class;
       case "GET versions" -> VersionsResponse.class;
       case "GET diff" -> DiffResponse.class;

@@ -101,7 +101,8 @@ public record Configuration(
   /// Whom its receivers reach, without overrides and the events of calendars.
   public ReceiverGraph reach() {
     return ConfiguredReach.offline(
-        routing.pipeline().receivers(), routing.pipeline().outbox(), onCall);
+            routing.pipeline().receivers(), routing.pipeline().outbox(), onCall)
+        .during(routing.pipeline().timeIntervals());
   }
 
   /// Whether alerts are routed and inhibited as in another configuration.

@@ -20,7 +20,7 @@ record OnCallTrace(RunningConfig config, TracedAlert alert) {
   private static final Duration NEAR = Duration.ofHours(14);
 
   private Stream<Roster> rosters(String receiver, Instant at) {
-    return config.reach().of(receiver, at).schedules().stream()
+    return config.reach().of(receiver, alert.labels(), at).schedules().stream()
         .sorted()
         .flatMap(name -> config.roster(name).stream());
   }

@@ -92,10 +92,12 @@ record RoutingItem(Type type, String name, List<Matcher> matchers, Optional<Scop
   private static String step(Step step) {
     return switch (step.target()) {
           case Step.ToReceiver(var name) -> name;
+          case Step.ToPerson(var person) -> person.name();
           case Step.ToSchedule(var name, _) -> name;
         }
         + " after "
-        + format(step.after());
+        + format(step.after())
+        + step.filter().words();
   }
 
   private static void addRoutes(

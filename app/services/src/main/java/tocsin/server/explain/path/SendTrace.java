@@ -278,7 +278,7 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
     Instant at = send.event().at();
     return routesOf(send)
         .flatMap(route ->
-            tracer.config().reach().of(route.receiver(), at).pages().stream()
+            tracer.config().reach().of(route.receiver(), alert.labels(), at).pages().stream()
                 .filter(page -> page.receiver().equals(send.event().receiverName()))
                 .flatMap(page -> page.every().stream())
                 .filter(every -> every.compareTo(route.repeatInterval()) < 0))

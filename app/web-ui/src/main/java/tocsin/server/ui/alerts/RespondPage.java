@@ -33,6 +33,7 @@ import tocsin.server.ui.page.Rendering;
 @Path("/respond")
 @Scoped(Scoping.CONFINED)
 public final class RespondPage {
+  private static final int MAX_NOTES = 100;
   private static final int MAX_PAGES = 20;
 
   private final AckService acks;
@@ -147,9 +148,11 @@ public final class RespondPage {
         alert.name(),
         group.size(),
         group.size() > 1,
-        acks.notes().stream()
-            .filter(note -> note.alerts().stream().anyMatch(group::contains))
+        acks.notes().reversed().stream()
+            .filter(note -> note.among(group).findAny().isPresent())
+            .limit(MAX_NOTES)
             .map(note -> new Dated<>(note, Ago.of(note.at(), now)))
-            .toList());
+            .toList()
+            .reversed());
   }
 }

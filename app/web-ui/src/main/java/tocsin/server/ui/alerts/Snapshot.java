@@ -73,7 +73,7 @@ public record Snapshot(
     Set<Fingerprint> ids =
         among.stream().map(each -> each.alert().fingerprint()).collect(Collectors.toSet());
     return notes.reversed().stream()
-        .filter(note -> note.alerts().stream().anyMatch(ids::contains))
+        .filter(note -> note.among(ids).findAny().isPresent())
         .findFirst()
         .map(Note::words)
         .orElse("");

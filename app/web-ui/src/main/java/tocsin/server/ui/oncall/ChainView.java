@@ -3,6 +3,7 @@ package tocsin.server.ui.oncall;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tocsin.labels.Labels;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
@@ -37,7 +38,8 @@ record ChainView(String name, List<Step> steps) {
             name -> schedule.isEmpty() || reach.of(name, now).schedules().contains(schedule.get()))
         .map(name ->
             new ChainView(
-                name, ReceiverSteps.of(outbox, name, now).stream().map(Step::new).toList()))
+                name,
+                ReceiverSteps.of(outbox, name, Labels.EMPTY, now).stream().map(Step::new).toList()))
         .filter(chain -> !chain.steps().isEmpty())
         .limit(limit)
         .toList();

@@ -12,7 +12,6 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -36,11 +36,13 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
 import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.api.tocsin.OverrideService;
 import tocsin.server.api.tocsin.PageService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.ShiftChangesResponse;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
@@ -60,6 +62,7 @@ public final class OnCallPage {
   private static final int WEEKS_OF_ONE = 4;
   private static final int WEEKS_OF_SEVERAL = 2;
   private static final int MAX_ITEMS = 50;
+  private static final int MAX_CHANGES = 5;
 
   private final Ports ports;
   private final OutboxService outbox;
@@ -113,6 +116,7 @@ public final class OnCallPage {
       boolean narrowed,
       @Nullable Details details,
       @Nullable PersonalShifts personal,
+      Map<String, String> absence,
       Optional<Excerpt<HeartbeatRow>> heartbeats,
       Optional<Excerpt<ChainView>> chains,
       String error) {}
@@ -135,20 +139,31 @@ public final class OnCallPage {
         : render.answer(page(shown, Fields.of(uri), handOver(Fields.of(uri)), ""), uri, headers);
   }
 
-  /// Creates an override, or ends the one that `delete` names.
+  /// Creates an override, or one in each schedule of whom `away` names, or ends the one that
+  /// `delete` names.
   @POST
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   public Response change(
       MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
     var fields = new Fields(body);
+    boolean isAway = body.containsKey("away");
     Optional<Roster> roster = find(fields.get("schedule"));
-    if (roster.isEmpty()) {
+    if (roster.isEmpty() && !isAway) {
       return unknown(fields.get("schedule"), uri, headers);
     }
-    Schedule schedule = roster.get().schedule();
-    String notice;
+    var overrides = new OverrideService(ports.rosters(), ports.loop(), outbox::reach);
     try {
+      if (roster.isEmpty()) {
+        Schedule first = overrides.schedulesOf(fields.get("away")).getFirst();
+        Rosters.Request request = request(fields, "away", first);
+        return Notice.done(
+            uri,
+            Link.to("on-call").with("person", fields.get("away")).toString(),
+            saved(request, overrides.away(request)));
+      }
+      Schedule schedule = roster.get().schedule();
+      String notice;
       if (body.containsKey("delete")) {
         notice =
             roster.get().overrides().stream()
@@ -158,47 +173,60 @@ public final class OnCallPage {
                 .orElse("That override has ended already.");
         LoopCalls.await(ports.loop(), () -> ports.rosters().delete(schedule, fields.get("delete")));
       } else {
-        var request =
-            new Rosters.Request(
-                fields.all("add").stream().findFirst(),
-                fields.all("remove").stream().findFirst(),
-                fields.get("startsAt").isEmpty()
-                    ? ports.loop().now()
-                    : time(fields.get("startsAt"), schedule),
-                time(fields.get("endsAt"), schedule),
-                fields.get("comment"),
-                fields.author());
-        LoopCalls.await(ports.loop(), () -> ports.rosters().add(schedule, request));
-        notice =
-            "Saved the override: %s from %s to %s."
-                .formatted(
-                    effect(request.add(), request.remove()),
-                    Phrases.time(request.startsAt()),
-                    Phrases.time(request.endsAt()));
-        if (request
-            .remove()
-            .filter(person ->
-                roster
-                    .get()
-                    .first(
-                        request.startsAt(),
-                        Duration.between(request.startsAt(), request.endsAt()),
-                        people -> people.contains(person))
-                    .isEmpty())
-            .isPresent()) {
-          notice +=
-              "\nIt changes nothing, because %s has no shift in that time."
-                  .formatted(request.remove().get());
-        }
+        Rosters.Request request = request(fields, "remove", schedule);
+        notice = saved(request, List.of(overrides.add(schedule, request)));
       }
+      return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
     } catch (IllegalArgumentException e) {
       Map<String, String> input =
-          Stream.of("add", "remove", "startsAt", "endsAt", "comment")
+          Stream.of("add", "remove", "away", "startsAt", "endsAt", "comment")
               .collect(Collectors.toMap(key -> key, fields::get));
       return render.answer(
           422, page(roster, fields, input, "Not saved: " + e.getMessage()), uri, headers);
     }
-    return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
+  }
+
+  /// @param remove the field that names who goes off call
+  private Rosters.Request request(Fields fields, String remove, Schedule schedule) {
+    return new Rosters.Request(
+        fields.all("add").stream().findFirst(),
+        fields.all(remove).stream().findFirst(),
+        fields.get("startsAt").isEmpty()
+            ? ports.loop().now()
+            : time(fields.get("startsAt"), schedule),
+        time(fields.get("endsAt"), schedule),
+        fields.get("comment"),
+        fields.author());
+  }
+
+  /// Warnings come before the shifts, because a notice has little room.
+  private static String saved(Rosters.Request request, List<ShiftChangesResponse> made) {
+    var lines = new StringJoiner("\n");
+    lines.add(
+        "Saved the override: %s from %s to %s."
+            .formatted(
+                effect(request.add(), request.remove()),
+                Phrases.time(request.startsAt()),
+                Phrases.time(request.endsAt())));
+    made.forEach(
+        each -> each.warnings().forEach(warning -> lines.add("Warning: " + warning + ".")));
+    List<String> changes =
+        made.stream()
+            .flatMap(each ->
+                each.changes().stream()
+                    .map(change ->
+                        "%s: %s from %s to %s."
+                            .formatted(
+                                each.schedule(),
+                                change.words(),
+                                Phrases.time(change.startsAt()),
+                                Phrases.time(change.endsAt()))))
+            .toList();
+    changes.stream().limit(MAX_CHANGES).forEach(lines::add);
+    if (changes.size() > MAX_CHANGES) {
+      lines.add("And " + Phrases.count(changes.size() - MAX_CHANGES, "further shift") + ".");
+    }
+    return lines.toString();
   }
 
   /// The start of an override that a shift's link fills in.
@@ -243,7 +271,8 @@ public final class OnCallPage {
       throws InterruptedException {
     Instant now = ports.loop().now();
     String login = Caller.current().name();
-    String person = query.get("person");
+    boolean isAway = !input.getOrDefault("away", "").isEmpty();
+    String person = query.get(isAway ? "away" : "person");
     List<Roster> rosters = only.map(List::of).orElseGet(ports::visible);
     Paging.Cut<Roster> cut =
         Paging.cut(
@@ -271,10 +300,11 @@ public final class OnCallPage {
             cut.paging(),
             "schedules",
             only.isPresent(),
-            single ? details(rosters.getFirst(), input, now) : null,
+            single ? details(rosters.getFirst(), isAway ? Map.of() : input, now) : null,
             only.isPresent() || rosters.isEmpty()
                 ? null
                 : PersonalShifts.of(rosters, person, login, now),
+            isAway ? input : Map.of(),
             Excerpt.of(HeartbeatRow.of(heartbeats, now, MAX_ITEMS + 1)),
             Excerpt.of(
                 ChainView.of(outbox, only.map(each -> each.schedule().name()), now, MAX_ITEMS + 1)),

@@ -1,5 +1,6 @@
 package tocsin.server.ui.status;
 
+import com.google.common.base.Splitter;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
@@ -11,10 +12,13 @@ import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import tocsin.integration.WordingException;
+import tocsin.labels.Labels;
 import tocsin.nflog.LogKey;
 import tocsin.notify.SendResult.Delivered;
 import tocsin.notify.SendResult.Refused;
@@ -77,6 +81,7 @@ public final class ReceiverPage {
       String name,
       List<StatusPages.IntegrationRow> integrations,
       List<StepRow> steps,
+      Trial trial,
       List<OutboxRow> outbox,
       boolean hasOutbox,
       int undelivered,
@@ -94,6 +99,13 @@ public final class ReceiverPage {
 
     boolean hasIntegrations() {
       return !integrations.isEmpty();
+    }
+  }
+
+  /// The alert and the time for which the steps are listed, as they were entered.
+  record Trial(boolean isOffered, String labels, String at, String problem) {
+    boolean isChosen() {
+      return problem.isEmpty() && !(labels + at).isEmpty();
     }
   }
 
@@ -198,6 +210,20 @@ public final class ReceiverPage {
         Rendering.mayEdit() && !Rendering.isLive(headers)
             ? MessagesView.of(outbox, name, groups, form.field("alerts"))
             : Optional.empty();
+    Labels alert = Labels.EMPTY;
+    Instant at = now;
+    String problem = "";
+    try {
+      alert =
+          ReceiverSteps.labels(
+              Splitter.on(',').trimResults().omitEmptyStrings().splitToList(form.field("labels")));
+      at = form.field("at").isEmpty() ? now : OffsetDateTime.parse(form.field("at")).toInstant();
+    } catch (IllegalArgumentException e) {
+      problem = String.valueOf(e.getMessage());
+    } catch (DateTimeParseException _) {
+      problem = "expected a time such as 2027-03-22T09:00Z";
+    }
+    boolean hasSteps = !outbox.reach().steps(name).isEmpty() && outbox.isTestable(name);
     var model =
         new Model(
             name,
@@ -205,7 +231,8 @@ public final class ReceiverPage {
                 .filter(line -> line.place().receiver().equals(name))
                 .map(line -> StatusPages.integrationRow(line, now))
                 .toList(),
-            ReceiverSteps.of(outbox, name, now).stream().map(StepRow::new).toList(),
+            ReceiverSteps.of(outbox, name, alert, at).stream().map(StepRow::new).toList(),
+            new Trial(hasSteps, form.field("labels"), form.field("at"), problem),
             rows,
             !rows.isEmpty(),
             entries.size(),

@@ -74,7 +74,7 @@ function rememberPerson(select) {
 draw();
 onZoneChange(draw);
 all("#personal select").forEach(rememberPerson);
-all("#startsAt, #endsAt").forEach((field) => timePicker(field, () => {}, 60));
+all("#startsAt, #endsAt, #awayFrom, #awayTo").forEach((field) => timePicker(field, () => {}, 60));
 
 // A touch screen has no tooltips.
 on("click", ".week .period", (period) => (one(".picked", period.closest(".schedule")).textContent = period.title));

@@ -1,4 +1,4 @@
-package tocsin.server.cli.oncall;
+package tocsin.server.cli.command;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -7,17 +7,16 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import tocsin.duration.DurationText;
 import tocsin.labels.Quoting;
-import tocsin.server.cli.command.CommandException;
 
 /// Reads a time as people type it.
-final class TimeArgument {
+public final class TimeArgument {
   private TimeArgument() {}
 
   /// Parses a time or a duration.
   ///
   /// @param origin from which a duration counts
   /// @param zone that of a time without an offset
-  static Instant parse(String text, Instant origin, ZoneId zone) {
+  public static Instant parse(String text, Instant origin, ZoneId zone) {
     String time = text.strip().replaceFirst(" +", "T").replaceFirst("T(\\d:)", "T0$1");
     try {
       if (!time.contains(":")) {

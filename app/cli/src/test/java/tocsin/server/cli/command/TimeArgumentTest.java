@@ -1,4 +1,4 @@
-package tocsin.server.cli.oncall;
+package tocsin.server.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
