@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import tocsin.labels.Labels;
 import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
@@ -50,6 +51,8 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
       }
       case Expr.Aggregate aggregate -> aggregate(aggregate);
       case Expr.Call call -> call(call);
+      case Expr.Binary binary when cannotMatch(binary) ->
+          never(binary, KnownLabels.conflict(binary).orElseThrow());
       case Expr.Binary binary when binary.operator().isSet() -> set(binary);
       case Expr.Binary binary when binary.matching().fills() ->
           new Estimate(Bounds.ANY, Presence.CONDITIONAL);
@@ -58,8 +61,22 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     };
   }
 
+  private static boolean cannotMatch(Expr.Binary binary) {
+    return binary.operator() != Operator.OR
+        && binary.operator() != Operator.UNLESS
+        && !binary.matching().fills()
+        && KnownLabels.conflict(binary).isPresent();
+  }
+
   static boolean readsSeries(Expr expr) {
-    return Unfiltered.parts(expr).stream().anyMatch(part -> Expressions.selector(part).isPresent());
+    return metrics(expr).findAny().isPresent();
+  }
+
+  /// The metric of each selector; empty for one that names none.
+  static Stream<String> metrics(Expr expr) {
+    return Unfiltered.parts(expr).stream()
+        .flatMap(part -> Expressions.selector(part).stream())
+        .map(selector -> Expressions.metric(selector).orElse(""));
   }
 
   private Estimate selector(Expr.VectorSelector selector) {
@@ -103,6 +120,12 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     if (call.type() == ValueType.SCALAR) {
       return new Estimate(Bounds.ANY, Presence.ALWAYS);
     }
+    if (name.equals("histogram_quantile")) {
+      Optional<Expr> sum = KnownLabels.withoutBuckets(call.argument(1));
+      if (sum.isPresent()) {
+        return never(call, print(sum.get()) + " drops the label le; keep it, as with sum by (le)");
+      }
+    }
     Estimate argument =
         series(call).map(this::of).orElse(new Estimate(Bounds.ANY, Presence.ALWAYS));
     if (Expressions.isAbsence(call)) {
@@ -134,7 +157,7 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
   }
 
   /// The argument whose series a function works on.
-  private static Optional<Expr> series(Expr.Call call) {
+  static Optional<Expr> series(Expr.Call call) {
     return call.arguments().stream()
         .filter(each -> each.type() == ValueType.VECTOR || each.type() == ValueType.MATRIX)
         .findFirst();
@@ -219,6 +242,9 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     }
     if (paired.presence() == Presence.NEVER) {
       return paired;
+    }
+    if (Ratios.asksForOvercommitment(threshold.measured(), value.bounds(), limit.bounds())) {
+      return paired.with(Bounds.ANY).atMost(Presence.CONDITIONAL);
     }
     if (!value.bounds().may(operator, limit.bounds())) {
       // Comparing two constants is a way to turn a rule off.

@@ -22,11 +22,21 @@ final class Ratios {
       Set.of("size", "total", "capacity", "request", "requests");
   private static final Set<String> ADDITIVE = Set.of("rate", "irate", "increase");
 
+  private static final int MAX_OVERCOMMITMENT = 32;
+
   private Ratios() {}
 
   static boolean isFraction(Expr.Binary binary) {
     return binary.operator() == Operator.DIV
         && isPart(Expr.bare(binary.left()), Expr.bare(binary.right()), binary.matching());
+  }
+
+  /// Whether a threshold above the whole may be meant, because more can be in use than there is, as
+  /// of virtual CPUs. A threshold far above it is still taken for a percentage.
+  static boolean asksForOvercommitment(Expr measured, Bounds value, Bounds limit) {
+    return limit.min() >= value.max()
+        && limit.max() <= MAX_OVERCOMMITMENT * value.max()
+        && Estimator.metrics(measured).anyMatch(metric -> words(metric).contains("used"));
   }
 
   private static boolean isPart(Expr part, Expr whole, Expr.Matching matching) {

@@ -74,6 +74,11 @@ final class LogicCheckTest {
           c{state="busy"} / ignoring(state) sum without(state) (c) > 80 | never-true | between 0 and 1
           1 - MemAvailable_bytes / MemTotal_bytes > 90 | never-true | between 0 and 1
           100 * (hits / (hits + misses)) > 100 | never-true | between 0 and 100
+          jobs{state="a"} + jobs{state="b"} > 100 | never-true | the label state
+          jobs{state="a"} > 0 and jobs{state!="a"} == 0 | never-true | ignoring, on or sum
+          sum by (c) (rate(r{c="500"}[5m])) / sum by (c) (rate(r{c=~"2.."}[5m])) > 1 | never-true | the label c
+          histogram_quantile(0.9, sum by (job) (rate(t_bucket[5m]))) > 1 | never-true | drops the label le
+          disk_used / disk_size > 90 | never-true | multiply it by 100
           count(up == 0) / count(up) > 50 | never-true | between 0 and 1
           disk:used:ratio > 90 | never-true | between 0 and 1
           x > bool 5 | always-fires | remove bool
@@ -131,6 +136,14 @@ final class LogicCheckTest {
         "deriv(x[5m]) < 0",
         "x != NaN",
         "load / cpus > 2",
+        "vcpus_used / vcpus_total > 4",
+        "100 * memory_used / memory_total > 150",
+        "jobs{state='a'} + ignoring (state) jobs{state='b'} > 100",
+        "jobs{state='a'} > 0 and on (queue) jobs{state='b'} == 0",
+        "jobs{state='a'} > 1 or jobs{state='b'} > 1",
+        "jobs{state='a'} > 1 and label_replace(jobs{state='b'}, 'state', 'a', '', '') > 1",
+        "histogram_quantile(0.9, sum without (pod) (rate(t_bucket[5m]))) > 1",
+        "histogram_quantile(0.9, sum(rate(native_seconds[5m]))) > 1",
         "disk_used / disk_size >= 1",
         "disk_used / disk_size * 100 > 90",
         "disk_used / disk_free > 9",
