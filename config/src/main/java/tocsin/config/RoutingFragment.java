@@ -33,6 +33,12 @@ public record RoutingFragment(
     timeIntervals = Map.copyOf(timeIntervals);
   }
 
+  /// A copy with other receivers.
+  public RoutingFragment with(List<Receiver> others) {
+    return new RoutingFragment(
+        source, route, others, inhibitRules, timeIntervals, wording, printed, resolveTimeout);
+  }
+
   /// What a fragment is, and how it joins the server's configuration.
   ///
   /// @param file the name for messages

@@ -34,6 +34,7 @@ import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
+import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
 /// Reads an `alertmanager.yml`.
@@ -50,6 +51,7 @@ public final class AlertmanagerFile {
   /// @param wording the receivers' templates
   /// @param templates the patterns of the template files
   /// @param ownKeys the keys of the main file that only Tocsin has, sorted
+  /// @param document with its includes, and without the values of variables that may be secrets
   /// @param fragments reads the routing of teams; present if this was read from a text
   public record Read(
       PipelineConfig pipeline,
@@ -61,6 +63,7 @@ public final class AlertmanagerFile {
       List<EventOutput.Named> eventOutputs,
       ConfigSources sources,
       List<String> ownKeys,
+      YamlNode document,
       Optional<TeamRoutesReader> fragments) {
     /// Copies the lists.
     public Read {
@@ -87,6 +90,7 @@ public final class AlertmanagerFile {
           eventOutputs,
           sources,
           ownKeys,
+          document,
           fragments);
     }
 
@@ -202,6 +206,7 @@ public final class AlertmanagerFile {
                 eventOutputs,
                 document.sources(),
                 List.copyOf(OwnKeys.in(document.written())),
+                document.printable(),
                 Optional.of(
                     new TeamRoutesReader(
                         matchers, network, base, fields.node(), wording, TeamAccess.NONE))));

@@ -50,6 +50,7 @@ final class FragmentMerge {
         file.eventOutputs(),
         file.sources(),
         file.ownKeys(),
+        file.document(),
         file.fragments());
   }
 

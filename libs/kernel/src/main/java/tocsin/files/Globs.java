@@ -1,6 +1,7 @@
 package tocsin.files;
 
 import java.io.IOException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -23,6 +24,16 @@ public final class Globs {
   /// @throws IOException for an unreadable directory, an invalid pattern or too many files
   public static List<Path> matching(String glob, Path folder) throws IOException {
     return FileSnapshot.matching(glob, folder, () -> matching(glob, folder, MOST));
+  }
+
+  /// Whether a pattern would match a file, which need not exist.
+  public static boolean matches(String glob, String file) {
+    return matcher(Path.of(glob).normalize().toString()).matches(Path.of(file).normalize());
+  }
+
+  private static PathMatcher matcher(String glob) {
+    String pattern = glob.replace("{", "\\{").replace("}", "\\}").replace("[^", "[!");
+    return FileSystems.getDefault().getPathMatcher("glob:" + pattern);
   }
 
   static List<Path> matching(String glob, Path folder, int most) throws IOException {
@@ -57,8 +68,7 @@ public final class Globs {
   }
 
   private static List<Path> listed(Path folder, String name) throws IOException {
-    String pattern = name.replace("{", "\\{").replace("}", "\\}").replace("[^", "[!");
-    PathMatcher matcher = folder.getFileSystem().getPathMatcher("glob:" + pattern);
+    PathMatcher matcher = matcher(name);
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.filter(entry -> matcher.matches(entry.getFileName())).sorted().toList();
     } catch (IOException e) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// A YAML node with its location, for error messages.
 public sealed interface YamlNode {
@@ -23,6 +24,22 @@ public sealed interface YamlNode {
   /// Whether this is YAML's null.
   default boolean isNull() {
     return false;
+  }
+
+  /// The line of the node with a path, or of the nearest one above it.
+  default int lineOf(String other) {
+    Stream<YamlNode> children =
+        switch (this) {
+          case Scalar _ -> Stream.empty();
+          case Sequence list -> list.items().stream();
+          case Mapping mapping -> mapping.entries().values().stream().map(Entry::value);
+        };
+    return children
+        .filter(child ->
+            (other + ".").replace('[', '.').startsWith((child.path() + ".").replace('[', '.')))
+        .findFirst()
+        .map(child -> child.lineOf(other))
+        .orElse(line());
   }
 
   /// A copy in which every scalar value is transformed. Keys are unchanged.

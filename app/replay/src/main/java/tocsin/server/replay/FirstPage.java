@@ -25,6 +25,13 @@ public record FirstPage(
     return (name() + " " + Places.of(labels)).strip();
   }
 
+  /// What came before a range is only simulated to prepare it, so its time means nothing.
+  FirstPage notBefore(Instant from) {
+    return at.isBefore(from)
+        ? new FirstPage(labels, receiver, person, from, start, end, acknowledged)
+        : this;
+  }
+
   boolean overlaps(FirstPage other) {
     return !start.isAfter(other.end) && !other.start.isAfter(end);
   }

@@ -23,10 +23,12 @@ final class FirstPages {
   private int count;
   private boolean isCut;
 
+  private record Sent(String person, Instant at) {}
+
   private static final class Period {
     final Labels labels;
     final Instant start;
-    final Map<String, Instant> receivers = new TreeMap<>();
+    final Map<String, Sent> receivers = new TreeMap<>();
     Instant end;
     boolean acknowledged;
 
@@ -64,12 +66,12 @@ final class FirstPages {
     }
   }
 
-  void notified(Notification sent, Instant at) {
+  void notified(Notification sent, String receiver, String person, Instant at) {
     for (Alert alert : sent.alerts()) {
       Period period = current.get(alert.fingerprint());
       if (period == null
           || alert.isResolved(sent.now())
-          || period.receivers.containsKey(sent.receiver())) {
+          || period.receivers.containsKey(receiver)) {
         continue;
       }
       bytesLeft -= ReplayCost.ofItem(period.receivers.isEmpty() ? period.labels : Labels.EMPTY);
@@ -80,7 +82,7 @@ final class FirstPages {
       if (period.receivers.isEmpty()) {
         paged.add(period);
       }
-      period.receivers.put(sent.receiver(), at);
+      period.receivers.put(receiver, new Sent(person, at));
     }
   }
 
@@ -89,16 +91,16 @@ final class FirstPages {
     return isCut;
   }
 
-  List<FirstPage> all(Map<String, String> peopleByReceiver) {
+  List<FirstPage> all() {
     var pages = new ArrayList<FirstPage>(count);
     for (Period each : paged) {
-      each.receivers.forEach((receiver, at) ->
+      each.receivers.forEach((receiver, sent) ->
           pages.add(
               new FirstPage(
                   each.labels,
                   receiver,
-                  peopleByReceiver.getOrDefault(receiver, ""),
-                  at,
+                  sent.person(),
+                  sent.at(),
                   each.start,
                   each.end,
                   each.acknowledged)));

@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.config.settings.PerSource;
 import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
@@ -23,6 +26,7 @@ import tocsin.promql.AttributedSeries;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.rules.replay.OpaqueSource;
 import tocsin.rules.replay.RemoteSource;
@@ -45,7 +49,7 @@ final class GroupTimeline {
   private final TreeSet<Labels> overLimit = new TreeSet<>();
   private final Map<Labels, ExporterLabels> exporters = new HashMap<>();
   private Optional<String> ambiguity = Optional.empty();
-  private final List<String> shortened = new ArrayList<>();
+  private final Map<RuleGroupSpec, String> shortened = new LinkedHashMap<>();
 
   /// The groups whose evaluations each cost a query.
   private final List<RuleGroupSpec> costly = new ArrayList<>();
@@ -100,7 +104,8 @@ final class GroupTimeline {
           .replaceAll((_, groups) -> groups.stream().filter(each -> !each.equals(group)).toList());
     }
     if (first.isAfter(input.from())) {
-      shortened.add(
+      shortened.put(
+          group,
           "The group %s was replayed only from %s, because each evaluation costs a query, and a rule gets at most %d"
               .formatted(group.name(), DeliveryStatus.time(first), evaluations));
     }
@@ -186,15 +191,29 @@ final class GroupTimeline {
     return Optional.ofNullable(groupsFrom.higherKey(time));
   }
 
-  List<String> warnings() {
-    var warnings = new ArrayList<>(shortened);
-    ambiguity.ifPresent(warnings::add);
+  /// The groups of `evaluation.per_source` that found no source.
+  private List<RuleGroupSpec> withoutSource() {
     var copied = new TreeSet<String>();
     all.keySet().forEach(group -> copied.add(SourceGroups.writtenFile(group.file())));
-    selected().stream()
+    return selected().stream().filter(group -> !copied.contains(group.file())).toList();
+  }
+
+  /// The names of the rules that did not run for the whole range, or not for every source.
+  Set<String> partial() {
+    return Stream.concat(
+            shortened.keySet().stream(),
+            (overLimit.isEmpty() ? withoutSource() : selected()).stream())
+        .flatMap(group -> group.rules().stream())
+        .map(RuleSpec::name)
+        .collect(Collectors.toSet());
+  }
+
+  List<String> warnings() {
+    var warnings = new ArrayList<>(shortened.values());
+    ambiguity.ifPresent(warnings::add);
+    withoutSource().stream()
         .map(RuleGroupSpec::file)
         .distinct()
-        .filter(file -> !copied.contains(file))
         .forEach(file ->
             warnings.add(
                 "Missing data: the rules of "

@@ -1,7 +1,6 @@
 package tocsin.server.replay;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +49,22 @@ final class MissingSamples {
     }
   }
 
-  static List<String> warnings(ReplayRun.Input input, List<RuleGroupSpec> groups) {
+  /// A metric that lacks samples.
+  ///
+  /// @param readers the names of the rules that read it
+  /// @param isTotal whether the whole range lacks them
+  record Gap(String metric, Set<String> readers, boolean isTotal, String extent) {
+    String warning() {
+      return "Missing data: %s %s (read by %s%s)"
+          .formatted(
+              metric,
+              extent,
+              readers.stream().limit(MAX_NAMED_RULES).collect(Collectors.joining(", ")),
+              readers.size() > MAX_NAMED_RULES ? " and others" : "");
+    }
+  }
+
+  static List<Gap> gaps(ReplayRun.Input input, List<RuleGroupSpec> groups) {
     return groups.stream()
         .collect(
             Collectors.groupingBy(
@@ -59,12 +73,11 @@ final class MissingSamples {
                 Collectors.toList()))
         .entrySet()
         .stream()
-        .flatMap(each -> warnings(input, each.getKey(), each.getValue()).stream())
+        .flatMap(each -> gaps(input, each.getKey(), each.getValue()).stream())
         .toList();
   }
 
-  private static List<String> warnings(
-      ReplayRun.Input input, Origin origin, List<RuleGroupSpec> groups) {
+  private static List<Gap> gaps(ReplayRun.Input input, Origin origin, List<RuleGroupSpec> groups) {
     List<RuleSpec> rules = groups.stream().flatMap(group -> group.rules().stream()).toList();
     Map<String, Set<String>> readers = new TreeMap<>();
     for (RuleSpec rule : rules) {
@@ -76,18 +89,9 @@ final class MissingSamples {
         .filter(RuleSpec.Recording.class::isInstance)
         .forEach(rule -> readers.remove(rule.name()));
     readers.keySet().removeAll(Set.of("ALERTS", "ALERTS_FOR_STATE"));
-    var warnings = new ArrayList<String>();
-    readers.forEach((metric, names) ->
-        gap(input, origin, metric)
-            .ifPresent(gap ->
-                warnings.add(
-                    "Missing data: %s %s (read by %s%s)"
-                        .formatted(
-                            metric,
-                            gap,
-                            names.stream().limit(MAX_NAMED_RULES).collect(Collectors.joining(", ")),
-                            names.size() > MAX_NAMED_RULES ? " and others" : ""))));
-    return warnings;
+    return readers.entrySet().stream()
+        .flatMap(each -> gap(input, origin, each.getKey(), each.getValue()).stream())
+        .toList();
   }
 
   /// The results of a replay reach neither a server nor, from a group that it evaluates, other
@@ -140,7 +144,8 @@ final class MissingSamples {
     };
   }
 
-  private static Optional<String> gap(ReplayRun.Input input, Origin origin, String metric) {
+  private static Optional<Gap> gap(
+      ReplayRun.Input input, Origin origin, String metric, Set<String> readers) {
     long length = Duration.between(input.from(), input.to()).toMillis();
     int periods = Math.clamp(length / MIN_PERIOD.toMillis(), 1, MAX_PERIODS);
     var range =
@@ -161,14 +166,14 @@ final class MissingSamples {
                   ? countByQuery(server, matchers, range)
                   : countBySamples(storage, matchers, range, input.limits().evaluations()));
     } catch (SourceException | EvaluationException | MemoryLimitException e) {
-      return Optional.of("cannot be read: " + e.getMessage());
+      return Optional.of(new Gap(metric, readers, true, "cannot be read: " + e.getMessage()));
     }
-    return empty == 0
-        ? Optional.empty()
-        : Optional.of(
-            empty == periods
-                ? "has no samples in the range"
-                : "has no samples in " + 100 * empty / periods + "% of the range");
+    if (empty == 0) {
+      return Optional.empty();
+    }
+    String part = empty == periods ? "" : 100 * empty / periods + "% of ";
+    return Optional.of(
+        new Gap(metric, readers, empty == periods, "has no samples in " + part + "the range"));
   }
 
   /// Consecutive periods, in milliseconds. A sample also counts for the lookback after it.

@@ -1,5 +1,7 @@
 package tocsin.server.replay;
 
+import com.google.common.collect.Comparators;
+import com.google.common.collect.Maps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,6 +43,10 @@ final class RecordedInput {
   private final MemoryLease memory;
   private final Map<Fingerprint, Alert> stored = new HashMap<>();
   private final Set<Fingerprint> distinct = new HashSet<>();
+
+  /// By name, the start of the last recorded alert that the replay evaluates itself.
+  private final Map<String, Instant> replaced = new HashMap<>();
+
   private final List<Occurrence> occurrences = new ArrayList<>();
   private final Map<String, EventData.SilenceCopy> silences = new LinkedHashMap<>();
 
@@ -82,6 +88,9 @@ final class RecordedInput {
       return occurrence;
     }
     Alert alert = stored.get(occurrence.labels().fingerprint());
+    if (alert != null && alert.endsAt().isAfter(to)) {
+      return occurrence;
+    }
     return occurrence.ended(
         alert == null
             ? occurrence.receivedAt().plus(PipelineConfig.RESOLVE_TIMEOUT)
@@ -114,10 +123,13 @@ final class RecordedInput {
   }
 
   private void add(Occurrence occurrence) {
-    boolean evaluated = occurrence.fromRule() && recording.ruleNames().contains(occurrence.name());
-    if (!evaluated
-        && !occurrence.receivedAt().isAfter(to)
-        && occurrence.endedAt().filter(from::isAfter).isEmpty()) {
+    if (occurrence.receivedAt().isAfter(to)
+        || occurrence.endedAt().filter(from::isAfter).isPresent()) {
+      return;
+    }
+    if (recording.isEvaluated(occurrence)) {
+      replaced.merge(occurrence.name(), occurrence.receivedAt(), Comparators::max);
+    } else {
       memory.grow(
           occurrence.heapBytes()
               + (distinct.add(occurrence.labels().fingerprint()) ? PIPELINE_BYTES : 0));
@@ -128,6 +140,11 @@ final class RecordedInput {
   /// Oldest first.
   List<Occurrence> occurrences() {
     return occurrences;
+  }
+
+  /// The names of the evaluated rules that really raised an alert since then.
+  Set<String> replacedSince(Instant time) {
+    return Maps.filterValues(replaced, time::isBefore).keySet();
   }
 
   int silencesSince(Instant time) {
@@ -147,7 +164,7 @@ final class RecordedInput {
     for (Occurrence each : occurrences) {
       if (each.hasFired()) {
         Instant expiry =
-            each.endedAt().filter(_ -> each.expired()).orElse(to.plus(Duration.ofDays(1)));
+            each.endedAt().filter(_ -> each.expired()).orElse(to.plus(ReplayRun.MAX_OVERTIME));
         at.accept(each.receivedAt(), () -> pipeline.repeat(version(each, expiry, loop.now())));
       }
       each.endedAt()

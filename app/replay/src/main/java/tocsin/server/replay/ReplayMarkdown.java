@@ -1,21 +1,34 @@
 package tocsin.server.replay;
 
-import static tocsin.text.MarkdownText.escape;
-
+import com.google.common.base.Ascii;
 import java.util.List;
+import java.util.regex.Pattern;
 import tocsin.pipeline.DeliveryStatus;
+import tocsin.text.MarkdownText;
 
 /// Renders a report as the comment of a pull request.
 public final class ReplayMarkdown {
   /// A comment has at most 65,536 characters on GitHub.
   private static final int MAX_ROWS = 30;
 
+  private static final int MAX_LINE = 240;
+
+  /// The places in a mention, a reference or an address at which a word joiner ends its effect. A
+  /// backslash would not.
+  private static final Pattern LINKED =
+      Pattern.compile("(?<=[@#!])(?=\\w)|(?<=:)(?=//)|(?<=www)(?=\\.)");
+
   private ReplayMarkdown() {}
+
+  private static String escape(String text) {
+    String inert = LINKED.matcher(Ascii.truncate(text, MAX_LINE, "…")).replaceAll("\u2060");
+    return MarkdownText.escape(inert);
+  }
 
   public static String of(ReplayReport report) {
     ReplaySummary summary = ReplaySummary.of(report);
     var out = new StringBuilder("**" + escape(summary.sentence()) + ".**\n");
-    list(summary.pages().lines(), out);
+    list(summary.details(), out);
     table("Receiver", summary.receivers(), out);
     table("Person", summary.people(), out);
     table("Alert", summary.alerts(), out);

@@ -6,13 +6,28 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import tocsin.labels.Labels;
 
 /// The result of a replay.
 ///
 /// @param before the run of the original configuration, if there is a comparison
-public record ReplayReport(Instant from, Instant to, Night night, Run after, Optional<Run> before) {
+public record ReplayReport(
+    Instant from, Instant to, Night night, Run after, Optional<Run> before, Edits edits) {
+  /// A report that knows nothing about the change.
+  public ReplayReport(Instant from, Instant to, Night night, Run after, Optional<Run> before) {
+    this(from, to, night, after, before, new Edits(Set.of(), Map.of(), List.of()));
+  }
+
+  /// What is known of a change, apart from its results.
+  ///
+  /// @param ruleLabels the labels to which a changed rule gives a fixed value
+  /// @param renamedAlerts new names by old ones
+  /// @param unevaluated what has changed, and of which the runs say nothing
+  public record Edits(
+      Set<String> ruleLabels, Map<String, String> renamedAlerts, List<String> unevaluated) {}
+
   /// An estimate of the bytes that the report takes in memory.
   public long size() {
     return ReplayCost.of(this);

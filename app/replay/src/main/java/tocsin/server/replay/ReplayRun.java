@@ -1,5 +1,6 @@
 package tocsin.server.replay;
 
+import com.google.common.collect.Comparators;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -12,10 +13,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.slf4j.MDC;
 import tocsin.alert.Alert;
 import tocsin.config.rules.RuleTemplates;
@@ -24,6 +27,7 @@ import tocsin.config.settings.PerSource;
 import tocsin.history.EventStore;
 import tocsin.history.Occurrence;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.loop.VirtualLoop;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
@@ -37,7 +41,10 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.source.SeriesSource;
+import tocsin.rules.AlertState;
+import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.memory.MemorySeries;
@@ -48,7 +55,6 @@ import tocsin.server.replay.ReplayReport.Notice;
 import tocsin.server.replay.ReplayReport.Pages;
 import tocsin.server.replay.ReplayReport.PersonPages;
 import tocsin.server.replay.ReplayReport.Run;
-import tocsin.yaml.Problems;
 
 /// Runs one configuration over stored samples and recorded alerts, in virtual time.
 public final class ReplayRun {
@@ -63,9 +69,11 @@ public final class ReplayRun {
 
   private static final Duration MAX_STEP = Duration.ofHours(1);
   private static final Duration MAX_WARM_UP = Duration.ofDays(2);
+  static final Duration MAX_OVERTIME = Duration.ofDays(1);
 
   private final Input input;
   private final Change change;
+  private final Side side;
   private final GroupTimeline timeline;
   private final SortedMap<String, SortedMap<LocalDate, Integer>> fired = new TreeMap<>();
   private final SortedMap<String, SortedMap<LocalDate, Pages>> pages = new TreeMap<>();
@@ -165,16 +173,9 @@ public final class ReplayRun {
       return new Change(groups, settings, routing, onCall, overrides, entries, warnings);
     }
 
-    /// A copy that warns of the errors from which the reader of its rules has recovered.
-    public Change withWarnings(Problems read) {
-      return new Change(
-          groups,
-          settings,
-          routing,
-          onCall,
-          overrides,
-          perSource,
-          read.recovered().stream().map(String::valueOf).toList());
+    /// A copy with these warnings.
+    public Change withWarnings(List<String> others) {
+      return new Change(groups, settings, routing, onCall, overrides, perSource, others);
     }
 
     /// How early rules must start to be in the right state when the range begins.
@@ -192,6 +193,37 @@ public final class ReplayRun {
     }
   }
 
+  /// How a run takes part in a comparison.
+  ///
+  /// @param overtime for how long the alerts that are open at the end go on, so that a page which
+  ///   is delayed past the end is not taken for lost. Only first pages count in that time
+  /// @param renamed the names under which receivers are reported
+  /// @param isBaseline whether it is what ran, and so should give the recorded alerts
+  record Side(
+      Duration warmUp, Duration overtime, Map<String, String> renamed, boolean isBaseline) {}
+
+  /// @param doubts by rule, why its results say nothing about a change
+  /// @param isCut whether later pages did not fit
+  record Outcome(Run run, Map<String, Doubt> doubts, boolean isCut) {}
+
+  enum Doubt {
+    FAILED,
+    PARTIAL,
+    POSTED,
+    NOT_REPRODUCED,
+    NO_SAMPLES;
+
+    String clause() {
+      return switch (this) {
+        case FAILED -> "which failed";
+        case PARTIAL -> "which could be replayed only in part";
+        case POSTED -> "whose alerts another server has sent";
+        case NOT_REPRODUCED -> "whose recorded alerts the samples do not show";
+        case NO_SAMPLES -> "which reads a metric without samples";
+      };
+    }
+  }
+
   /// Observes a run.
   @FunctionalInterface
   public interface Progress {
@@ -201,7 +233,8 @@ public final class ReplayRun {
     void at(double done) throws InterruptedException;
   }
 
-  private ReplayRun(Input input, Change change, GroupTimeline timeline, long listBytes) {
+  private ReplayRun(Input input, Change change, Side side, GroupTimeline timeline, long listBytes) {
+    this.side = side;
     this.timeline = timeline;
     this.episodeBytes = listBytes;
     this.noticeBytes = listBytes;
@@ -215,6 +248,12 @@ public final class ReplayRun {
   ///
   /// @throws InterruptedException if `progress` cancels it
   public static Run run(Input input, Change change, Progress progress) throws InterruptedException {
+    return run(input, change, new Side(change.warmUp(), Duration.ZERO, Map.of(), false), progress)
+        .run();
+  }
+
+  static Outcome run(Input input, Change change, Side side, Progress progress)
+      throws InterruptedException {
     MemoryPool queries = input.limits().evaluations();
     try (MemoryLease inputMemory = queries.lease();
         MemoryLease ruleMemory = queries.lease();
@@ -223,12 +262,12 @@ public final class ReplayRun {
           new RecordedInput(
               input.recording(), input.from().minus(MAX_WARM_UP), input.to(), queries, inputMemory);
       GroupTimeline timeline =
-          GroupTimeline.of(input, change, input.from().minus(change.warmUp()), progress);
+          GroupTimeline.of(input, change, input.from().minus(side.warmUp()), progress);
       ReplayCost.reserveRules(timeline.all(), input, inputMemory);
       // Rules get a budget of their own, so that closing the lease releases everything.
       ruleMemory.grow(Math.max(MIN_BYTES, queries.available() / 3 * 2));
       var own = new MemoryBudget(ruleMemory.size(), Map.of());
-      return new ReplayRun(input, change, timeline, own.total() / LISTED_DIVISOR)
+      return new ReplayRun(input, change, side, timeline, own.total() / LISTED_DIVISOR)
           .run(
               recorded,
               progress,
@@ -238,7 +277,7 @@ public final class ReplayRun {
     }
   }
 
-  private Run run(RecordedInput recorded, Progress progress, Engine.Limits limits)
+  private Outcome run(RecordedInput recorded, Progress progress, Engine.Limits limits)
       throws InterruptedException {
     long began = input.nanos().getAsLong();
     var loop = new VirtualLoop(input.from().minus(MAX_WARM_UP));
@@ -248,11 +287,8 @@ public final class ReplayRun {
     pipeline.ifPresent(target -> target.use(change.onCall(), change.overrides()));
     pipeline.ifPresent(target -> firstPages.watch(target.pipeline(), loop::now));
     pipeline.ifPresent(target -> recorded.schedule(loop, target));
-    Instant rulesStart = input.from().minus(change.warmUp());
-    while (loop.now().isBefore(rulesStart)) {
-      loop.advanceTo(Collections.min(List.of(loop.now().plus(MAX_STEP), rulesStart)));
-      progress.at(0);
-    }
+    Instant rulesStart = input.from().minus(side.warmUp());
+    advance(loop, rulesStart, progress, 0);
     var dependencies =
         new RuleReplay.Dependencies(
             new MemorySeries(),
@@ -273,7 +309,45 @@ public final class ReplayRun {
               pipeline.ifPresent(target -> target.put(input.recording().relabel().apply(alerts)));
             });
     RuleFailures failures = evaluate(rules, rulesStart, progress);
+    if (pipeline.isPresent() && side.overtime().isPositive()) {
+      keepOpen(rules, loop, pipeline.get());
+      advance(loop, input.to().plus(side.overtime()), progress, 1);
+    }
     return result(recorded, failures, began);
+  }
+
+  private static void advance(VirtualLoop loop, Instant to, Progress progress, double done)
+      throws InterruptedException {
+    while (loop.now().isBefore(to)) {
+      loop.advanceTo(Collections.min(List.of(loop.now().plus(MAX_STEP), to)));
+      progress.at(done);
+    }
+  }
+
+  /// Stops the rules. Their firing alerts go on, and their pending ones fire when they are due.
+  private void keepOpen(RuleReplay rules, VirtualLoop loop, VirtualPipeline pipeline) {
+    Instant end = input.to().plus(MAX_OVERTIME);
+    List<RuleGroupView> groups = rules.groups();
+    rules.use(List.of());
+    for (RuleGroupView.RuleView rule :
+        groups.stream().flatMap(group -> group.rules().stream()).toList()) {
+      for (RuleAlert alert : rule.alerts()) {
+        Instant start =
+            switch (alert.state().orElse(null)) {
+              case AlertState.Firing state -> state.firedAt();
+              case AlertState.Pending state ->
+                  state.activeAt().plus(((RuleSpec.Alerting) rule.spec()).holdFor());
+              case null, default -> end;
+            };
+        if (start.isBefore(end)) {
+          Instant at = Comparators.max(start, loop.now());
+          var open = new Alert(alert.labels(), Labels.EMPTY, start, end, at, "", false);
+          loop.after(
+              Duration.between(loop.now(), at),
+              () -> pipeline.put(input.recording().relabel().apply(List.of(open))));
+        }
+      }
+    }
   }
 
   private RuleFailures evaluate(RuleReplay rules, Instant start, Progress progress)
@@ -354,19 +428,20 @@ public final class ReplayRun {
   }
 
   private void notified(VirtualPipeline.Page page) {
-    firstPages.notified(page.notification(), page.at());
-    if (page.at().isBefore(input.from())) {
+    Notification sent = page.notification();
+    String receiver = side.renamed().getOrDefault(sent.receiver(), sent.receiver());
+    String person = peopleByReceiver.getOrDefault(sent.receiver(), "");
+    firstPages.notified(sent, receiver, person, page.at());
+    if (page.at().isBefore(input.from()) || page.at().isAfter(input.to())) {
       return;
     }
-    Notification sent = page.notification();
     pages
-        .computeIfAbsent(sent.receiver(), _ -> new TreeMap<>())
+        .computeIfAbsent(receiver, _ -> new TreeMap<>())
         .merge(day(page.at()), sent.isFiring() ? new Pages(1, 0) : new Pages(0, 1), Pages::plus);
     if (sent.isFiring() && input.night().has(page.at())) {
-      nights.merge(sent.receiver(), 1, Integer::sum);
+      nights.merge(receiver, 1, Integer::sum);
     }
-    String person = peopleByReceiver.get(sent.receiver());
-    if (sent.isFiring() && person != null) {
+    if (sent.isFiring() && !person.isEmpty()) {
       people.merge(
           person, new PersonPages(1, input.night().has(page.at()) ? 1 : 0), PersonPages::plus);
     }
@@ -375,7 +450,7 @@ public final class ReplayRun {
       notices.add(
           new Notice(
               page.at(),
-              sent.receiver(),
+              receiver,
               page.integration(),
               sent.groupLabels(),
               sent.isFiring(),
@@ -386,8 +461,9 @@ public final class ReplayRun {
     }
   }
 
-  private Run result(RecordedInput recorded, RuleFailures failures, long began) {
+  private Outcome result(RecordedInput recorded, RuleFailures failures, long began) {
     firing.values().forEach(this::count);
+    Set<String> reproduced = episodes.stream().map(Episode::name).collect(Collectors.toSet());
     List<Occurrence> routed =
         recorded.occurrences().stream()
             .filter(each ->
@@ -408,8 +484,10 @@ public final class ReplayRun {
     warnings.addAll(timeline.warnings());
     warnings.addAll(change.warnings());
     RuleVariables.unexpanded(change.groups()).ifPresent(warnings::add);
-    warnings.addAll(MissingSamples.warnings(input, input.parsed(change.groups())));
-    warnings.addAll(MissingSamples.unreplayedInputs(input, change.groups()));
+    List<MissingSamples.Gap> gaps = MissingSamples.gaps(input, input.parsed(change.groups()));
+    gaps.forEach(gap -> warnings.add(gap.warning()));
+    List<String> unreplayed = MissingSamples.unreplayedInputs(input, change.groups());
+    warnings.addAll(unreplayed);
     if (change.routing().isPresent()) {
       warnings.addAll(historyWarnings());
     }
@@ -417,21 +495,47 @@ public final class ReplayRun {
       warnings.add("Too many pages to compare; choose a shorter range");
     }
     int rules = change.groups().stream().mapToInt(group -> group.rules().size()).sum();
-    return new Run(
-        fired,
-        pages,
-        nights,
-        people,
-        episodes,
-        moreEpisodes,
-        notices,
-        moreNotices,
-        firstPages.all(peopleByReceiver),
-        failures.errors(),
-        rules,
-        Duration.ofNanos(input.nanos().getAsLong() - began),
-        scope(rules, routed.size(), recorded.silencesSince(input.from())),
-        warnings);
+    var run =
+        new Run(
+            fired,
+            pages,
+            nights,
+            people,
+            episodes,
+            moreEpisodes,
+            notices,
+            moreNotices,
+            firstPages.all(),
+            failures.errors(),
+            rules,
+            Duration.ofNanos(input.nanos().getAsLong() - began),
+            scope(rules, routed.size(), recorded.silencesSince(input.from())),
+            warnings);
+
+    var doubts = new HashMap<String, Doubt>();
+    failures.rules().forEach(name -> doubts.put(name, Doubt.FAILED));
+    timeline.partial().forEach(name -> doubts.putIfAbsent(name, Doubt.PARTIAL));
+    if (!unreplayed.isEmpty()) {
+      change.groups().stream()
+          .filter(input::isOpaque)
+          .flatMap(group -> group.rules().stream())
+          .forEach(rule -> doubts.putIfAbsent(rule.name(), Doubt.PARTIAL));
+    }
+    routed.stream()
+        .filter(each -> !each.fromRule())
+        .forEach(each -> doubts.putIfAbsent(each.name(), Doubt.POSTED));
+    Set<String> replaced = recorded.replacedSince(input.from());
+    for (MissingSamples.Gap gap : gaps) {
+      for (String name : gap.readers()) {
+        if (gap.isTotal()) {
+          doubts.putIfAbsent(name, Doubt.NO_SAMPLES);
+        }
+        if (side.isBaseline() && replaced.contains(name) && !reproduced.contains(name)) {
+          doubts.put(name, Doubt.NOT_REPRODUCED);
+        }
+      }
+    }
+    return new Outcome(run, doubts, firstPages.isCut());
   }
 
   private List<String> historyWarnings() {

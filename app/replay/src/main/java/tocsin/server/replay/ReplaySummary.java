@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -22,6 +23,7 @@ import tocsin.server.replay.ReplayReport.Run;
 /// The summary of a replay.
 ///
 /// @param compares whether there is a run before the change
+/// @param unevaluated what has changed, and of which the replay says nothing
 /// @param receivers notification counts, largest change first
 /// @param people the same for people
 /// @param alerts counts of alerts that started firing, in the same order
@@ -29,6 +31,7 @@ import tocsin.server.replay.ReplayReport.Run;
 public record ReplaySummary(
     String sentence,
     boolean compares,
+    List<String> unevaluated,
     PageChanges pages,
     List<Line> receivers,
     List<Line> people,
@@ -74,6 +77,7 @@ public record ReplaySummary(
     return new ReplaySummary(
         sentence(report, receivers, pages),
         before.isPresent(),
+        report.edits().unevaluated(),
         pages,
         receivers,
         lines(
@@ -85,6 +89,13 @@ public record ReplaySummary(
         alerts,
         after.scope() + (before.isPresent() ? ". The text of messages is not compared" : ""),
         warnings(report));
+  }
+
+  /// What was not evaluated, and what becomes of pages.
+  public List<String> details() {
+    return Stream.concat(
+            PageChanges.lines("Not evaluated", unevaluated, each -> each), pages.lines().stream())
+        .toList();
   }
 
   /// Whether any person was notified.
@@ -143,13 +154,21 @@ public record ReplaySummary(
 
   /// What becomes of pages comes before any count.
   private static String sentence(ReplayReport report, List<Line> receivers, PageChanges pages) {
-    String safety = pages.sentence();
-    return safety.isEmpty()
-        ? counts(report, receivers, true)
-        : safety + ". " + counts(report, receivers, false);
+    var sentences = new StringJoiner(". ");
+    if (!pages.sentence().isEmpty()) {
+      sentences.add(pages.sentence());
+    }
+    List<String> unevaluated = report.edits().unevaluated();
+    if (!unevaluated.isEmpty()) {
+      sentences.add(
+          "Not evaluated: "
+              + unevaluated.getFirst()
+              + (unevaluated.size() > 1 ? ", and " + (unevaluated.size() - 1) + " more" : ""));
+    }
+    return sentences.add(counts(report, receivers, pages)).toString();
   }
 
-  private static String counts(ReplayReport report, List<Line> receivers, boolean hasSamePages) {
+  private static String counts(ReplayReport report, List<Line> receivers, PageChanges pages) {
     int before = receivers.stream().mapToInt(Line::before).sum();
     int after = receivers.stream().mapToInt(Line::after).sum();
     int nightBefore = receivers.stream().mapToInt(Line::nightBefore).sum();
@@ -172,10 +191,14 @@ public record ReplaySummary(
       return "Different alerts, same total: " + total;
     }
     boolean same =
-        hasSamePages
+        pages.lines().isEmpty()
             && Set.copyOf(old.notices()).equals(Set.copyOf(changed.notices()))
             && !differ(old, changed, episode -> since(report.from(), episode));
-    return (same ? "No change: " : "Different timing or contents, same total: ") + total;
+    if (!same) {
+      return "Different timing or contents, same total: " + total;
+    }
+    return (report.edits().unevaluated().isEmpty() ? "No change: " : "Otherwise the same: ")
+        + total;
   }
 
   /// Compares all periods of firing, because an alert that fires throughout the range never starts

@@ -1,5 +1,7 @@
 package tocsin.server.replay;
 
+import static tocsin.text.LogText.oneLine;
+
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +32,11 @@ public final class ReplayText {
   private void write() {
     out.append("Replay from ").append(report.from()).append(" to ").append(report.to());
     ReplaySummary verdict = ReplaySummary.of(report);
-    out.append("\n").append(verdict.sentence()).append(".\n");
-    verdict.pages().lines().forEach(line -> out.append("  ").append(line).append('\n'));
-    verdict.warnings().forEach(warning -> out.append("Warning: ").append(warning).append('\n'));
+    out.append("\n").append(oneLine(verdict.sentence())).append(".\n");
+    verdict.details().forEach(line -> out.append("  ").append(oneLine(line)).append('\n'));
+    verdict
+        .warnings()
+        .forEach(warning -> out.append("Warning: ").append(oneLine(warning)).append('\n'));
     out.append(verdict.scope()).append(".\n");
     totals("receiver", verdict.receivers());
     totals("alert", verdict.alerts());
@@ -70,7 +74,7 @@ public final class ReplayText {
                 Locale.ROOT,
                 "  %s %s: %s, %d instead of %d%n",
                 what,
-                line.name(),
+                oneLine(line.name()),
                 line.change(),
                 line.after(),
                 line.before()));
@@ -82,7 +86,9 @@ public final class ReplayText {
     out.append(
         "  person %s: %s, %d at night"
             .formatted(
-                line.name(), ReplaySummary.count(line.after(), "notification"), line.nightAfter()));
+                oneLine(line.name()),
+                ReplaySummary.count(line.after(), "notification"),
+                line.nightAfter()));
     if (report.before().isPresent()) {
       out.append(" (before: %d, %d at night)".formatted(line.before(), line.nightBefore()));
     }
@@ -112,7 +118,9 @@ public final class ReplayText {
       var days = new TreeSet<>(now.keySet());
       days.addAll(then.keySet());
       for (LocalDate day : days) {
-        rows.add(new Row(name, day.toString(), cell(then, day, format), cell(now, day, format)));
+        rows.add(
+            new Row(
+                oneLine(name), day.toString(), cell(then, day, format), cell(now, day, format)));
       }
     }
     return rows;

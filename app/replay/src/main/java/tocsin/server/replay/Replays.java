@@ -14,7 +14,6 @@ import org.slf4j.LoggerFactory;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
-import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
 
@@ -41,15 +40,17 @@ public final class Replays implements AutoCloseable {
   /// @param parsedBytes the memory of what was parsed from the texts
   /// @param scope what it reads; empty for everything
   /// @param changed the names of the files or groups that were submitted
+  /// @param fitsForm whether `rules` and `routing` are the whole change, so that it can be edited
   public record ReplayRequest(
       Input input,
       Change after,
-      Optional<Change> before,
+      Optional<Baseline> baseline,
       Optional<Rules> rules,
       Optional<String> routing,
       long parsedBytes,
       Optional<Scope> scope,
-      List<String> changed) {
+      List<String> changed,
+      boolean fitsForm) {
 
     private boolean isWithin(Optional<Scope> reader) {
       return reader.isEmpty() || scope.filter(reader.get()::includes).isPresent();
@@ -65,7 +66,8 @@ public final class Replays implements AutoCloseable {
           routing,
           0,
           scope,
-          changed);
+          changed,
+          fitsForm);
     }
 
     private long bytes() {
@@ -239,16 +241,18 @@ public final class Replays implements AutoCloseable {
 
   private State run(Job job, ReplayRequest wanted) {
     job.state = new State.Running();
-    double share = wanted.before().isPresent() ? 0.5 : 1;
     try {
-      Optional<Run> before = Optional.empty();
-      if (wanted.before().isPresent()) {
-        before = Optional.of(run(job, wanted.input(), wanted.before().get(), 0, share));
-      }
-      Run after = run(job, wanted.input(), wanted.after(), 1 - share, share);
       return new State.Done(
-          new ReplayReport(
-              wanted.input().from(), wanted.input().to(), wanted.input().night(), after, before));
+          Baseline.report(
+              wanted.input(),
+              wanted.baseline(),
+              wanted.after(),
+              done -> {
+                job.progress = done;
+                if (job.cancelled.get() || Thread.currentThread().isInterrupted()) {
+                  throw new InterruptedException();
+                }
+              }));
     } catch (InterruptedException e) {
       return new State.Failed("cancelled");
     } catch (MemoryLimitException e) {
@@ -257,19 +261,6 @@ public final class Replays implements AutoCloseable {
       LOG.atError().addKeyValue("id", job.id()).log("A replay failed", e);
       return new State.Failed(String.valueOf(e.getMessage()));
     }
-  }
-
-  private static Run run(Job job, Input input, Change change, double base, double share)
-      throws InterruptedException {
-    return ReplayRun.run(
-        input,
-        change,
-        done -> {
-          job.progress = base + share * done;
-          if (job.cancelled.get() || Thread.currentThread().isInterrupted()) {
-            throw new InterruptedException();
-          }
-        });
   }
 
   /// Cancels all replays.

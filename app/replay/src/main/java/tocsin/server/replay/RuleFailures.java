@@ -3,8 +3,10 @@ package tocsin.server.replay;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import tocsin.pipeline.DeliveryStatus;
 import tocsin.rules.RuleGroupView;
@@ -18,6 +20,7 @@ final class RuleFailures {
   private record Failure(int count, Instant first, String error) {}
 
   private final Map<String, Failure> byRule = new TreeMap<>();
+  private final Set<String> rules = new HashSet<>();
   private Instant checkedUntil;
 
   RuleFailures(Instant from) {
@@ -31,6 +34,7 @@ final class RuleFailures {
       for (RuleGroupView.RuleView rule : group.rules()) {
         for (RuleGroupView.EvaluationView each : rule.history().evaluations().reversed()) {
           if (!each.error().isEmpty() && each.started().isAfter(checkedUntil)) {
+            rules.add(rule.spec().name());
             byRule.merge(
                 group.spec().name() + "/" + rule.spec().name() + suffix,
                 new Failure(1, each.due(), each.error()),
@@ -40,6 +44,11 @@ final class RuleFailures {
       }
     }
     checkedUntil = Collections.max(List.of(checkedUntil, now));
+  }
+
+  /// The names of the rules that failed.
+  Set<String> rules() {
+    return rules;
   }
 
   /// The first error of each rule.

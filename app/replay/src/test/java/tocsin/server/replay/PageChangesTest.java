@@ -66,7 +66,9 @@ class PageChangesTest {
                 page(DOWN, "chat", "", 1, 25),
                 page(DOWN, "pager", "", 90, 99)))
         .containsExactly(
-            "Lost: Down db1 to pager at 1970-01-01T00:01:00Z, which somebody had acknowledged");
+            "Lost: Down db1 to pager at 1970-01-01T00:01:00Z, which somebody had acknowledged",
+            "Added: Down db1 to chat at 1970-01-01T00:01:00Z",
+            "Added: Down db1 to pager at 1970-01-01T01:30:00Z");
   }
 
   @Test
@@ -83,12 +85,24 @@ class PageChangesTest {
   void anEditedLabelOrAnEarlierPageLosesNothing() {
     assertThat(
             lines(page(DOWN, "pager", "", 9, 25), page(DOWN.with("tier", "1"), "pager", "", 1, 25)))
-        .isEmpty();
+        .containsExactly("Earlier: Down db1 to pager at 1970-01-01T00:09:00Z, by 8m");
+  }
+
+  @Test
+  void anotherSeriesOfTheSameHostIsAnotherAlert() {
+    assertThat(
+            lines(
+                page(DOWN.with("mountpoint", "/"), "chat", "", 1, 25),
+                page(DOWN.with("mountpoint", "/var"), "chat", "", 1, 25)))
+        .containsExactly(
+            "Lost: Down db1 {mountpoint=\"/\"} to chat at 1970-01-01T00:01:00Z",
+            "Added: Down db1 {mountpoint=\"/var\"} to chat at 1970-01-01T00:01:00Z");
   }
 
   @Test
   void anotherPersonOnCallIsWokenAndNothingIsLost() {
     assertThat(lines(page(DOWN, "ana-push", "ana", 1, 25), page(DOWN, "ben-push", "ben", 1, 25)))
-        .containsExactly("Newly woken: ben, by Down db1 to ben-push at 1970-01-01T00:01:00Z");
+        .containsExactly(
+            "Newly woken: ben in place of ana, by Down db1 to ben-push at 1970-01-01T00:01:00Z");
   }
 }

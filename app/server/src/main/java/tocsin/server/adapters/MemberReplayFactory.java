@@ -1,34 +1,42 @@
 package tocsin.server.adapters;
 
+import com.google.common.base.Suppliers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
+import tocsin.config.alertmanager.RoutingOutline;
+import tocsin.config.rules.RuleFiles;
 import tocsin.config.rules.RuleTemplates;
-import tocsin.config.settings.Storages;
-import tocsin.config.storages.StorageSyntax;
+import tocsin.config.settings.Settings;
 import tocsin.files.TextFiles;
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.metering.RequestMemory;
 import tocsin.notify.Receiver;
 import tocsin.oncall.OnCallConfig;
 import tocsin.oncall.Rosters;
-import tocsin.oncall.ShiftOverride;
 import tocsin.outbox.DeliveryPolicies;
 import tocsin.pipeline.PipelineConfig;
-import tocsin.rules.RuleFile;
+import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.rules.RuleSettings;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.cli.rules.ReplayStorages;
 import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.ScopedExplainSource;
+import tocsin.server.files.FileDigests;
+import tocsin.server.files.ReplayedFiles;
 import tocsin.server.files.ReplayedSettings;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
@@ -36,14 +44,17 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RulesPart;
 import tocsin.server.member.samples.QueryPart;
 import tocsin.server.reload.ConfigReader;
+import tocsin.server.replay.Baseline;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
 import tocsin.server.replay.Replays.ReplayRequest;
-import tocsin.server.replay.Replays.Rules;
+import tocsin.server.replay.RuleChanges;
+import tocsin.server.shadow.rules.PrometheusRules;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamDocument;
 import tocsin.yaml.Problems;
+import tocsin.yaml.YamlReader;
 
 /// Builds replays of the running or a submitted configuration over this member's storages. A
 /// request with a scope replays only its own rules, alerts and series.
@@ -61,39 +72,90 @@ public record MemberReplayFactory(
     String externalUrl)
     implements ReplayResource.ReplayFactory {
   @Override
-  public ReplayRequest of(
-      ReplayResource.ReplayRange range,
-      List<Rules> rules,
-      Optional<String> routing,
-      Optional<String> ownFile)
+  public ReplayRequest of(ReplayResource.ReplayRange range, ReplayResource.Submitted change)
       throws InterruptedException {
-    Configuration now = config.current();
-    RuleSettings settings = RulesPart.settings(now.settings(), externalUrl);
-    PipelineConfig runs = now.routing().pipeline();
     Optional<Scope> scope = RequestScope.current();
-    Storages routed = now.settings().storages();
-    List<RuleGroupSpec> running = routed.withDefaults(running(), settings);
-    ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
-    List<ShiftOverride> overrides =
-        rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList();
-    var before =
-        new Change(
-                running,
-                settings,
-                Optional.of(runs),
-                rosters.withCalendars(now.onCall()),
-                overrides)
-            .withSources(now.settings().perSource());
-    var problems = new Problems();
     long chargedBefore = RequestMemory.charged();
-    List<RuleGroupSpec> groups = running;
-    for (Rules file : rules) {
-      groups = routed.withDefaults(groups(file, groups, scope, problems), settings);
+    var rules =
+        new SubmittedRules(
+            running(),
+            reader.ruleGlobs(),
+            config.settings(),
+            RuleTemplates.checking(reader::check),
+            scope);
+    change.rules().ifPresent(rules::replace);
+    rules.replace(change.ruleFiles(), change.files(), storages.get());
+    Optional<RoutingOutline> outline =
+        change.files().flatMap(ReplayedFiles::outline).map(RoutingOutline::parse);
+    Optional<SubmittedRouting> routing =
+        outline
+            .map(RoutingOutline::withoutIntegrations)
+            .or(change::config)
+            .map(text -> SubmittedRouting.read(text, outline, scope, config, reader));
+    Change after = routed(routing, change.settings()).withWarnings(rules.warnings());
+
+    var unevaluated = new ArrayList<>(rules.unevaluated());
+    var renamed = new HashMap<String, String>();
+    boolean routesAlike = false;
+    if (change.files().isPresent()) {
+      ReplayedFiles files = change.files().get();
+      FileDigests loaded = digests(scope);
+      FileDigests earlier = files.base().orElse(loaded);
+      unevaluated.addAll(files.digests().unevaluatedSince(earlier, files.base().isPresent()));
+      unevaluated.addAll(files.unevaluated());
+      String prefix = routing.map(SubmittedRouting::prefix).orElse("");
+      files
+          .digests()
+          .renamedSince(earlier)
+          .forEach((from, to) -> renamed.put(prefix + from, prefix + to));
+      routesAlike = files.digests().routesLike(loaded);
     }
-    Optional<SubmittedRouting> submitted =
-        routing.map(text -> SubmittedRouting.read(text, scope, config, reader));
-    PipelineConfig tried = submitted.map(SubmittedRouting::pipeline).orElse(runs);
-    Optional<ReplayedSettings.Read> own = ownFile.map(text -> ownSettings(text, tried, scope));
+    Replayed replayed =
+        replayed(range, rules.before(), rules.after(), rules.prometheus(), routesAlike);
+
+    var changed = new ArrayList<>(rules.changed());
+    routing.ifPresent(_ -> changed.add("alertmanager.yml"));
+    change.settings().ifPresent(_ -> changed.add("the schedules and the outbox of tocsin.yml"));
+    return new ReplayRequest(
+        replayed.input(),
+        after.with(replayed.after()),
+        range.compares()
+            ? Optional.of(new Baseline(loaded().with(replayed.before()), renamed, unevaluated))
+            : Optional.empty(),
+        change.rules(),
+        routing.map(SubmittedRouting::printed),
+        RequestMemory.charged() - chargedBefore,
+        scope,
+        changed,
+        change.ruleFiles().isEmpty() && change.settings().isEmpty() && change.files().isEmpty());
+  }
+
+  /// The loaded configuration, without its rules.
+  Change loaded() {
+    Configuration now = config.current();
+    return change(now.routing().pipeline(), rosters.withCalendars(now.onCall()));
+  }
+
+  private Change change(PipelineConfig routing, OnCallConfig onCall) {
+    return new Change(
+            List.of(),
+            RulesPart.settings(config.settings(), externalUrl),
+            Optional.of(routing),
+            onCall,
+            rosters.all().stream().flatMap(roster -> roster.overrides().stream()).toList())
+        .withSources(config.settings().perSource());
+  }
+
+  /// The same with submitted routes and schedules.
+  private Change routed(Optional<SubmittedRouting> submitted, Optional<String> ownFile) {
+    if (submitted.isEmpty() && ownFile.isEmpty()) {
+      return loaded();
+    }
+    Configuration now = config.current();
+    PipelineConfig tried =
+        submitted.map(SubmittedRouting::pipeline).orElse(now.routing().pipeline());
+    Optional<ReplayedSettings.Read> own =
+        ownFile.map(text -> ownSettings(text, tried, RequestScope.current()));
     OnCallConfig onCall =
         rosters.withCalendars(
             own.map(read -> config.teams().inForce().addTo(read.onCall()))
@@ -103,17 +165,78 @@ public record MemberReplayFactory(
         onCall.addTeamPolicies(
             own.map(ReplayedSettings.Read::terms)
                 .orElse(config.serverRouting().pipeline().outbox()));
-    PipelineConfig routes = submitted.isEmpty() && own.isEmpty() ? runs : tried.with(terms);
+    return change(tried.with(terms), onCall);
+  }
+
+  /// Those of the loaded files that a sender with this scope can replace.
+  private FileDigests digests(Optional<Scope> scope) {
+    var digests = new FileDigests();
+    if (scope.isPresent()) {
+      for (TeamDocument document : SubmittedRouting.documents(scope.get(), config)) {
+        YamlReader.read(document.id(), document.text(), new Problems())
+            .ifPresent(digests::addRouting);
+      }
+      return digests;
+    }
+    Function<String, Collection<Path>> files =
+        glob -> RuleFiles.find(List.of(glob), new Problems());
+    digests.add(config.serverRouting(), files);
+    digests.add(config.settings(), files);
+    return digests;
+  }
+
+  /// The groups that each side evaluates, and what they read.
+  record Replayed(Input input, List<RuleGroupSpec> before, List<RuleGroupSpec> after) {}
+
+  /// A comparison evaluates only the rules that the change can affect. The alerts of all others
+  /// come from the history, which is much faster, and they still inhibit and share notifications.
+  /// Only if other routes meet a history that is too short does it evaluate all of the member's
+  /// rules.
+  ///
+  /// @param routesAlike whether it is known that only rules have changed
+  Replayed replayed(
+      ReplayResource.ReplayRange range,
+      List<RuleGroupSpec> running,
+      List<RuleGroupSpec> changed,
+      Optional<PrometheusRules> prometheus,
+      boolean routesAlike)
+      throws InterruptedException {
+    ExplainSource recorded = ScopedExplainSource.forReplay(all, RequestScope.current());
+    List<String> warnings = recorded.synchronize();
+    boolean isRecorded = recorded.history().start().filter(range.from()::isAfter).isPresent();
+    var rules = new RuleChanges(withDefaults(running), withDefaults(changed));
+    Set<String> names = rules.affected(!isRecorded);
+    if (!range.compares() || !(isRecorded || routesAlike)) {
+      Stream.concat(running.stream(), changed.stream())
+          .filter(group -> !SubmittedRules.isOfPrometheus(group))
+          .forEach(group -> group.rules().forEach(rule -> names.add(rule.name())));
+    }
+    List<RuleGroupSpec> before = RuleChanges.only(names, withDefaults(running));
+    List<RuleGroupSpec> after =
+        new RuleChanges(before, RuleChanges.only(names, withDefaults(changed)))
+            .afterWithoutRemovedMetrics();
+
+    Map<Boolean, List<RuleGroupSpec>> byServer =
+        Stream.concat(before.stream(), after.stream())
+            .collect(Collectors.partitioningBy(SubmittedRules::isOfPrometheus));
+    Set<String> posted = Recording.alertNames(byServer.getOrDefault(true, List.of()), List.of());
+    Function<RuleGroupSpec, SeriesSource> own =
+        storages.get().open(byServer.getOrDefault(false, List.of()));
+    Supplier<SeriesSource> remote = Suppliers.memoize(() -> storages.get().prometheusSamples());
     var recording =
         new Recording(
             recorded.history(),
-            Recording.alertNames(running, groups),
+            Recording.alertNames(before, after),
+            alert ->
+                posted.contains(alert.get(Labels.ALERT_NAME))
+                    && prometheus.orElseThrow().mayHaveSent(alert),
             Optional.of(recorded::alerts),
-            relabel,
-            recorded.synchronize());
+            alerts -> sent(alerts, posted, prometheus),
+            warnings);
     var input =
         new Input(
-            storages.get().open(Stream.concat(running.stream(), groups.stream()).toList()),
+            (RuleGroupSpec group) ->
+                SubmittedRules.isOfPrometheus(group) ? remote.get() : own.apply(group),
             recording,
             range.from(),
             range.to(),
@@ -121,22 +244,23 @@ public record MemberReplayFactory(
             queries.options(),
             queries.limits(),
             System::nanoTime);
-    return new ReplayRequest(
-        input,
-        new Change(groups, settings, Optional.of(routes), onCall, overrides)
-            .withSources(now.settings().perSource())
-            .withWarnings(problems),
-        range.compares() ? Optional.of(before) : Optional.empty(),
-        rules.stream().findFirst(),
-        submitted.map(SubmittedRouting::printed),
-        RequestMemory.charged() - chargedBefore,
-        scope,
-        Stream.concat(
-                rules.stream().map(each -> each.file().orElse("all rules")),
-                Stream.concat(
-                    routing.map(_ -> "alertmanager.yml").stream(),
-                    ownFile.map(_ -> "the schedules and the outbox of tocsin.yml").stream()))
-            .toList());
+    return new Replayed(input, before, after);
+  }
+
+  /// @param posted the names of the alerts that Prometheus labels
+  private List<Alert> sent(
+      List<Alert> alerts, Set<String> posted, Optional<PrometheusRules> prometheus) {
+    Map<Boolean, List<Alert>> byServer =
+        alerts.stream().collect(Collectors.partitioningBy(alert -> posted.contains(alert.name())));
+    var sent = new ArrayList<>(relabel.apply(byServer.getOrDefault(false, List.of())));
+    prometheus.ifPresent(
+        server -> sent.addAll(server.sent(byServer.getOrDefault(true, List.of()))));
+    return sent;
+  }
+
+  List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
+    Settings settings = config.settings();
+    return settings.storages().withDefaults(groups, RulesPart.settings(settings, externalUrl));
   }
 
   private ReplayedSettings.Read ownSettings(
@@ -152,54 +276,9 @@ public record MemberReplayFactory(
   }
 
   /// The loaded groups in the request's scope.
-  private List<RuleGroupSpec> running() {
+  List<RuleGroupSpec> running() {
     Optional<Scope> scope = RequestScope.current();
     return config.current().rules().stream().filter(group -> group.isWithin(scope)).toList();
-  }
-
-  /// Submitted rules are as confined as the file that they replace, or else as their sender.
-  private static Optional<Scope> scopeOf(
-      Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender) {
-    List<Optional<Scope>> replaced =
-        now.stream()
-            .filter(group -> rules.file().equals(Optional.of(group.file())))
-            .map(RuleGroupSpec::scope)
-            .distinct()
-            .toList();
-    Optional<Scope> scope = replaced.size() == 1 ? replaced.getFirst() : sender;
-    if (replaced.size() > 1 || scope.filter(own -> own.onlyValue().isEmpty()).isPresent()) {
-      throw new IllegalArgumentException(
-          "file: rules belong to one team, so name a loaded file of one team");
-    }
-    return scope;
-  }
-
-  /// The submitted groups, and those of the files that they do not replace.
-  private List<RuleGroupSpec> groups(
-      Rules rules, List<RuleGroupSpec> now, Optional<Scope> sender, Problems problems) {
-    Optional<Scope> scope = scopeOf(rules, now, sender);
-    var groups = new ArrayList<RuleGroupSpec>();
-    rules
-        .file()
-        .ifPresent(
-            file -> now.stream().filter(each -> !each.file().equals(file)).forEach(groups::add));
-    List<RuleGroupSpec> submitted =
-        RuleFile.read(
-                rules.file().orElse("rules"),
-                rules.text(),
-                new StorageSyntax(
-                    RuleTemplates.checking(reader::check),
-                    config.current().settings().storages(),
-                    scope.isPresent()),
-                problems)
-            .stream()
-            .map(group -> scope.map(group::confinedTo).orElse(group))
-            .toList();
-    if (!problems.isEmpty()) {
-      throw new IllegalArgumentException(problems.report().strip());
-    }
-    groups.addAll(submitted);
-    return groups;
   }
 
   @Override

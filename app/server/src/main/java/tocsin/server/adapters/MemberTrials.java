@@ -13,13 +13,11 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.explain.RuleSource;
+import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
-import tocsin.server.member.rules.RulesPart;
-import tocsin.server.replay.AffectedGroups;
-import tocsin.server.replay.Recording;
+import tocsin.server.replay.Baseline;
 import tocsin.server.replay.ReplayRun.Change;
-import tocsin.server.replay.ReplayRun.Input;
 import tocsin.server.replay.Replays.ReplayRequest;
 import tocsin.server.rulecheck.AlertRouting;
 import tocsin.server.rulecheck.CheckTarget;
@@ -51,7 +49,7 @@ public record MemberTrials(
                 .collect(Collectors.toSet());
           }
         };
-    RuleGroupSpec complete = withDefaults(List.of(group)).getFirst();
+    RuleGroupSpec complete = replays.withDefaults(List.of(group)).getFirst();
     return new RuleChecker(
         replays
             .storages()
@@ -60,13 +58,6 @@ public record MemberTrials(
             .orElse(target),
         data.routesAlerts() ? Optional.of(routing(config.current())) : Optional.empty(),
         group.rules());
-  }
-
-  private List<RuleGroupSpec> withDefaults(List<RuleGroupSpec> groups) {
-    return config
-        .settings()
-        .storages()
-        .withDefaults(groups, RulesPart.settings(config.settings(), replays.externalUrl()));
   }
 
   private static AlertRouting routing(Configuration loaded) {
@@ -78,44 +69,32 @@ public record MemberTrials(
         loaded.settings().outgoing().alerting().relabel());
   }
 
-  /// Only this group and those that it affects are evaluated. The alerts of all others come from
-  /// the history, which is much faster, and they still inhibit and share notifications.
   @Override
   public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
       throws InterruptedException {
-    ReplayRequest running = replays.of(range, List.of(), Optional.empty(), Optional.empty());
-    Input all = running.input();
-    List<RuleGroupSpec> edited = Stream.concat(stored.stream(), Stream.of(draft)).toList();
-    List<RuleGroupSpec> affected = AffectedGroups.of(edited, running.after().groups());
-    List<RuleGroupSpec> before =
-        Stream.concat(withDefaults(stored).stream(), affected.stream()).toList();
-    List<RuleGroupSpec> after =
-        Stream.concat(withDefaults(List.of(draft)).stream(), affected.stream()).toList();
-    Recording recorded = all.recording();
-    var input =
-        new Input(
-            replays.storages().get().open(Stream.concat(before.stream(), after.stream()).toList()),
-            new Recording(
-                recorded.history(),
-                Recording.alertNames(before, after),
-                recorded.stored(),
-                recorded.relabel(),
-                recorded.warnings()),
-            all.from(),
-            all.to(),
-            all.night(),
-            all.options(),
-            all.limits(),
-            all.nanos());
-    Change now = running.after();
+    Set<String> edited =
+        Stream.concat(stored.stream(), Stream.of(draft))
+            .map(RuleGroupSpec::key)
+            .collect(Collectors.toSet());
+    List<RuleGroupSpec> others =
+        replays.running().stream().filter(group -> !edited.contains(group.key())).toList();
+    MemberReplayFactory.Replayed rules =
+        replays.replayed(
+            range,
+            Stream.concat(others.stream(), stored.stream()).toList(),
+            Stream.concat(others.stream(), Stream.of(draft)).toList(),
+            Optional.empty(),
+            true);
+    Change now = replays.loaded();
     return new ReplayRequest(
-        input,
-        now.with(after),
-        Optional.of(now.with(before)),
+        rules.input(),
+        now.with(rules.after()),
+        Optional.of(new Baseline(now.with(rules.before()))),
         Optional.empty(),
         Optional.empty(),
         RequestMemory.charged(),
-        running.scope(),
-        List.of("the group " + draft.name()));
+        RequestScope.current(),
+        List.of("the group " + draft.name()),
+        false);
   }
 }

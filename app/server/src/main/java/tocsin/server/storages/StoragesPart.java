@@ -76,6 +76,7 @@ public final class StoragesPart {
   private final OutgoingResults outgoing;
   private final RoutedStorages rules;
   private final IngestionDelays delays;
+  private final Optional<Source.Query> prometheusQuery;
   private final Optional<RemoteQueries> prometheus;
 
   private final ConsoleQueries console = new ConsoleQueries();
@@ -101,8 +102,8 @@ public final class StoragesPart {
 
   /// Opens nothing until [#use] is called.
   ///
-  /// @param prometheusUrls those of `--prometheus.url`, which only the console, messages and
-  ///   explanations read
+  /// @param prometheusUrls those of `--prometheus.url`, which only the console, messages,
+  ///   explanations and replays read
   /// @param lifecycle must be closed after the member, whose last results are still to be sent
   public StoragesPart(
       Member member,
@@ -131,6 +132,7 @@ public final class StoragesPart {
             lifecycle,
             registry);
     var query = new Source.Query(prometheusUrls, PROMETHEUS_TIMEOUT, false, HttpSettings.DEFAULT);
+    this.prometheusQuery = prometheusUrls.isEmpty() ? Optional.empty() : Optional.of(query);
     this.prometheus =
         prometheusUrls.isEmpty()
             ? Optional.empty()
@@ -378,6 +380,7 @@ public final class StoragesPart {
       return new ReplayStorages(
           own.get().storages(),
           name -> onDisk.getOrDefault(name, store.store()),
+          prometheusQuery,
           network,
           queries.language(),
           memory.pool(MemoryUse.QUERIES));

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import tocsin.config.settings.Settings;
 import tocsin.oncall.OnCallConfig;
@@ -36,7 +37,7 @@ public final class ReplayedSettings {
     return top.map(node -> FlowYaml.of(reduced(node, List.of()))).orElse("{}");
   }
 
-  private static YamlNode reduced(YamlNode node, List<String> path) {
+  static YamlNode reduced(YamlNode node, List<String> path) {
     if (!(node instanceof YamlNode.Mapping mapping)) {
       return node;
     }
@@ -50,6 +51,22 @@ public final class ReplayedSettings {
           }
         });
     return new YamlNode.Mapping(node.file(), node.line(), node.path(), entries);
+  }
+
+  /// The other parts of a file, by their paths.
+  static Map<String, YamlNode> leftOut(YamlNode node, List<String> path) {
+    var parts = new TreeMap<String, YamlNode>();
+    if (node instanceof YamlNode.Mapping mapping) {
+      for (var entry : mapping.entries().entrySet()) {
+        List<String> below = Stream.concat(path.stream(), Stream.of(entry.getKey())).toList();
+        if (isKept(path, entry.getKey())) {
+          parts.putAll(leftOut(entry.getValue().value(), below));
+        } else {
+          parts.put(String.join(".", below), entry.getValue().value());
+        }
+      }
+    }
+    return parts;
   }
 
   private static boolean isKept(List<String> path, String key) {

@@ -10,6 +10,7 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.memory.MemorySeries;
 import tocsin.server.api.tocsin.ReplayResource;
+import tocsin.server.replay.Baseline;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayRun.Change;
 import tocsin.server.replay.ReplayRun.Input;
@@ -24,12 +25,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
       "groups: [{name: g, rules: [{alert: Always, expr: vector(time()) > 1767600000}]}]";
 
   @Override
-  public ReplayRequest of(
-      ReplayResource.ReplayRange range,
-      List<Replays.Rules> files,
-      Optional<String> config,
-      Optional<String> settings) {
-    Optional<Replays.Rules> rules = files.stream().findFirst();
+  public ReplayRequest of(ReplayResource.ReplayRange range, ReplayResource.Submitted change) {
+    Optional<Replays.Rules> rules = change.rules();
     var input =
         new Input(
             new MemorySeries(),
@@ -43,12 +40,13 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
     return new ReplayRequest(
         input,
         change(rules.map(Replays.Rules::text).orElse(RUNS)),
-        Optional.of(change(RUNS)),
+        Optional.of(new Baseline(change(RUNS))),
         rules,
-        config,
+        change.config(),
         0,
         Optional.empty(),
-        List.of("rules.yml"));
+        List.of("rules.yml"),
+        true);
   }
 
   private static Change change(String text) {

@@ -13,14 +13,20 @@ import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
+import tocsin.server.cli.command.FileSet;
 import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.FindingFormat;
 import tocsin.server.cli.command.Globals;
+import tocsin.text.LogText;
 
 /// `check files`, which is what `check PATH...` means.
 @Command(
@@ -47,6 +53,21 @@ public final class CheckFiles implements Callable<Integer> {
       description = "A copy of this folder before the change. Its findings are left out.")
   Optional<Path> base = Optional.empty();
 
+  @Option(
+      names = "--exclude",
+      paramLabel = "GLOB",
+      description = "Leave out the files and folders whose paths end like this; repeatable.")
+  List<String> excluded = List.of();
+
+  @Option(
+      names = "--url",
+      description =
+          "Also try the rules on the series of this Tocsin or Prometheus server (default: with"
+              + " --alertmanager.url, those that the member's rules read).")
+  Optional<String> url = Optional.empty();
+
+  @Spec @Nullable CommandSpec spec;
+
   @Parameters(
       arity = "0..*",
       paramLabel = "PATH",
@@ -67,16 +88,20 @@ public final class CheckFiles implements Callable<Integer> {
     Level fatal = choice("--fail-on", failOn, Level.values());
     Path here = Path.of("").toAbsolutePath();
     List<Path> given = paths.isEmpty() ? List.of(Path.of(".")) : paths;
-    JointCheck.Result result = JointCheck.of(globals, given);
+    Optional<ApiServer> live = liveData();
+    JointCheck.Result result = JointCheck.of(globals, new FileSet(given, excluded), live);
     if (result.checked() == 0 && result.findings().isEmpty()) {
       throw new CommandException("found no configuration or rule file in " + given);
     }
     var findings = new ArrayList<>(relativeTo(here, result.findings()));
+    var notes = new ArrayList<>(result.notes());
     base.ifPresent(folder -> {
-      Multiset<String> known = knownIn(folder, here, given);
+      Multiset<String> known = knownIn(folder, here, given, live);
       findings.removeIf(each -> known.remove(identity(each)));
+      notes.removeIf(each -> known.remove(withoutPositions(each)));
     });
     globals.streams().out().print(form.render(findings));
+    notes.forEach(note -> globals.streams().err().print(LogText.oneLine(note) + "\n"));
     result.skipped().stream()
         .filter(paths::contains)
         .forEach(file ->
@@ -88,10 +113,42 @@ public final class CheckFiles implements Callable<Integer> {
     return findings.stream().anyMatch(each -> each.level().compareTo(fatal) <= 0) ? 1 : 0;
   }
 
-  private Multiset<String> knownIn(Path folder, Path here, List<Path> given) {
+  /// A member without rules has left them to its Prometheus. That server gets no login of the
+  /// member.
+  private Optional<ApiServer> liveData() {
+    if (url.isPresent() || !Globals.isNamedIn(spec)) {
+      return url.map(globals::server);
+    }
+    ApiServer member = globals.server();
+    String prometheus =
+        member
+            .get("/api/v1/status/flags")
+            .asPrometheus()
+            .json()
+            .at("/data/prometheus.url")
+            .asText();
+    if (prometheus.isEmpty()
+        || !member
+            .get("/api/v1/rules?group_limit=1")
+            .asPrometheus()
+            .data()
+            .path("groups")
+            .isEmpty()) {
+      return Optional.of(member);
+    }
+    ApiServer server = globals.serverWithoutLogin(prometheus.split(",", 2)[0]);
+    server.adviseIfUnreachable(
+        "; it is the member's --prometheus.url, so give its address as --url");
+    return Optional.of(server);
+  }
+
+  private Multiset<String> knownIn(
+      Path folder, Path here, List<Path> given, Optional<ApiServer> live) {
     if (!Files.isDirectory(folder)) {
       throw new CommandException(
-          "--base: " + folder + " is no folder; create one with: git worktree add FOLDER REVISION");
+          "--base: "
+              + folder
+              + " is no folder; create one with: git archive REVISION | tar -x -C FOLDER");
     }
     Path root = folder.toAbsolutePath().normalize();
     List<Path> before =
@@ -99,15 +156,20 @@ public final class CheckFiles implements Callable<Integer> {
             .map(path -> root.resolve(here.relativize(path.toAbsolutePath().normalize())))
             .filter(Files::exists)
             .toList();
-    return relativeTo(root, JointCheck.of(globals, before).findings()).stream()
-        .map(each -> identity(each).replace(root + "/", ""))
+    JointCheck.Result result = JointCheck.of(globals, new FileSet(before, excluded), live);
+    return Stream.concat(
+            relativeTo(root, result.findings()).stream().map(CheckFiles::identity),
+            result.notes().stream().map(CheckFiles::withoutPositions))
+        .map(each -> each.replace(root + "/", ""))
         .collect(Collectors.toCollection(HashMultiset::create));
   }
 
   private static String identity(Finding finding) {
-    String message = finding.message().replace(Path.of("").toAbsolutePath() + "/", "");
-    return String.join(
-        "\n", finding.file(), finding.code(), POSITION.matcher(message).replaceAll(""));
+    return String.join("\n", finding.file(), finding.code(), withoutPositions(finding.message()));
+  }
+
+  private static String withoutPositions(String message) {
+    return POSITION.matcher(message.replace(Path.of("").toAbsolutePath() + "/", "")).replaceAll("");
   }
 
   /// Sorted, and each once, whichever path has led to its file.

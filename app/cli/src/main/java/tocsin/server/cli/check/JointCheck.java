@@ -6,19 +6,24 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import tocsin.config.prometheus.PrometheusFile;
 import tocsin.config.rules.RuleFiles;
 import tocsin.config.rules.RuleVariables;
+import tocsin.config.settings.Scopes;
 import tocsin.config.settings.Settings;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.server.cli.command.ApiServer;
+import tocsin.server.cli.command.FileKind;
+import tocsin.server.cli.command.FileSet;
 import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.command.ManifestChecker;
 import tocsin.server.cli.config.ServerFindings;
 import tocsin.server.cli.rules.RuleFindings;
 import tocsin.server.files.JoinedFiles;
@@ -30,6 +35,7 @@ import tocsin.yaml.Problems;
 final class JointCheck {
   private final Globals globals;
   private final FileSet files;
+  private final Optional<ApiServer> live;
   private final List<Finding> findings = new ArrayList<>();
 
   /// Those that another file has included or named, as absolute paths.
@@ -40,15 +46,18 @@ final class JointCheck {
 
   /// @param checked the number of files
   /// @param skipped those of another kind, which nothing includes
-  record Result(List<Finding> findings, int checked, List<Path> skipped) {}
+  /// @param notes what `check-config` says beside its findings
+  record Result(List<Finding> findings, List<String> notes, int checked, List<Path> skipped) {}
 
-  private JointCheck(Globals globals, FileSet files) {
+  private JointCheck(Globals globals, FileSet files, Optional<ApiServer> live) {
+    this.live = live;
     this.globals = globals;
     this.files = files;
   }
 
-  static Result of(Globals globals, List<Path> paths) {
-    return new JointCheck(globals, new FileSet(paths)).run();
+  /// @param live has the series on which the rules are tried
+  static Result of(Globals globals, FileSet files, Optional<ApiServer> live) {
+    return new JointCheck(globals, files, live).run();
   }
 
   private Result run() {
@@ -60,14 +69,20 @@ final class JointCheck {
         file -> read(problems -> Settings.read(file, files.text(file), problems)));
     each(FileKind.PROMETHEUS, this::checkPrometheus);
     each(FileKind.WEB, this::checkWeb);
+    Optional<ManifestChecker> manifests = ServiceLoader.load(ManifestChecker.class).findFirst();
+    Optional<Path> routing = servers.keySet().stream().findFirst().filter(_ -> servers.size() == 1);
+    manifests.ifPresent(checker ->
+        each(FileKind.MANIFEST, file -> findings.addAll(checker.check(globals, file, routing))));
     checkRules();
     List<Path> skipped =
-        Stream.of(FileKind.TESTS, FileKind.MANIFEST, FileKind.OTHER)
+        Stream.of(FileKind.TESTS, FileKind.OTHER)
             .flatMap(kind -> files.of(kind).stream())
             .filter(file -> !isCovered(file))
             .toList();
     int all = Stream.of(FileKind.values()).mapToInt(kind -> files.of(kind).size()).sum();
-    return new Result(findings, all - skipped.size(), skipped);
+    var notes = new ArrayList<String>();
+    servers.forEach((file, server) -> notes.addAll(ServerFindings.notes(file, server)));
+    return new Result(findings, notes, all - skipped.size(), skipped);
   }
 
   private void each(FileKind kind, Consumer<Path> check) {
@@ -97,7 +112,7 @@ final class JointCheck {
     Settings settings = Settings.read(file, files.text(file), new Problems());
     ruleVariables.addAll(settings.ruleVariables());
     if (files.of(FileKind.ROUTING).stream()
-        .anyMatch(routing -> settingsOf(routing).equals(Optional.of(file)))) {
+        .anyMatch(routing -> files.settingsOf(routing).equals(Optional.of(file)))) {
       List<String> patterns =
           Stream.concat(settings.ruleFiles().stream(), TeamFiles.patterns(settings.scopes()))
               .toList();
@@ -105,19 +120,8 @@ final class JointCheck {
     }
   }
 
-  private Optional<Path> settingsOf(Path routing) {
-    List<Path> all = files.of(FileKind.SETTINGS);
-    return all.stream()
-        .filter(file -> Objects.equals(file.getParent(), routing.getParent()))
-        .findFirst()
-        .or(() ->
-            all.stream()
-                .findFirst()
-                .filter(_ -> all.size() == 1 && files.of(FileKind.ROUTING).size() == 1));
-  }
-
   private void checkServer(Path file) {
-    Optional<Path> settings = settingsOf(file);
+    Optional<Path> settings = files.settingsOf(file);
     settings.ifPresent(this::cover);
     ServerFindings.read(globals, file, files.text(file), settings, List.of(), findings::add)
         .ifPresent(server -> {
@@ -139,7 +143,11 @@ final class JointCheck {
   }
 
   private void checkWeb(Path file) {
-    findings.addAll(ServerFindings.ofWeb(file));
+    Scopes scopes =
+        servers.size() == 1
+            ? servers.values().iterator().next().settings().scopes()
+            : Scopes.DEFAULT;
+    findings.addAll(ServerFindings.ofWeb(file, scopes));
   }
 
   private void checkRules() {
@@ -150,7 +158,10 @@ final class JointCheck {
         findings.addAll(ofReading);
       }
     }
-    findings.addAll(rules.mistakes());
+    files
+        .of(FileKind.MANIFEST)
+        .forEach(file -> rules.readManifests(file.toString(), files.text(file)));
+    findings.addAll(rules.mistakes(live));
     servers.forEach((file, server) -> {
       Path folder = file.toAbsolutePath().resolveSibling("").normalize();
       List<RuleGroupSpec> own =

@@ -105,7 +105,7 @@ public final class ApiServer implements AutoCloseable {
     return base + path;
   }
 
-  void adviseIfUnreachable(String words) {
+  public void adviseIfUnreachable(String words) {
     advice = words;
   }
 

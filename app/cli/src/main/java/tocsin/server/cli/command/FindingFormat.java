@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import tocsin.server.cli.output.Json;
 import tocsin.server.cli.output.TerminalStream;
+import tocsin.text.LogText;
 
 /// The forms in which findings are printed.
 public enum FindingFormat {
@@ -37,7 +38,7 @@ public enum FindingFormat {
                 .put("code", each.code())
                 .put("message", each.message())
                 .put("correction", each.correction()));
-        yield all.toPrettyString() + "\n";
+        yield LogText.lines(all.toPrettyString()) + "\n";
       }
     };
   }
@@ -47,11 +48,19 @@ public enum FindingFormat {
   }
 
   private static String text(Finding finding) {
-    String place = finding.file() + (finding.line() > 0 ? ":" + finding.line() : "");
-    return TerminalStream.oneLine(
-        "%s: %s: %s [%s]".formatted(place, finding.level().word(), finding.text(), finding.code()));
+    return LogText.lines(
+        TerminalStream.oneLine(
+            "%s: %s: %s [%s]"
+                .formatted(
+                    place(finding), finding.level().word(), finding.text(), finding.code())));
   }
 
+  private static String place(Finding finding) {
+    return finding.file() + (finding.line() > 0 ? ":" + finding.line() : "");
+  }
+
+  /// GitHub shows ten annotations of a level. The others are only in the log, which has no more
+  /// than their messages.
   private static String annotation(Finding finding) {
     return "::%s file=%s%s,title=%s::%s"
         .formatted(
@@ -59,6 +68,6 @@ public enum FindingFormat {
             MESSAGE.escape(finding.file()).replace(":", "%3A").replace(",", "%2C"),
             finding.line() > 0 ? ",line=" + finding.line() : "",
             finding.code(),
-            MESSAGE.escape(finding.text()));
+            MESSAGE.escape(place(finding) + ": " + finding.text()));
   }
 }

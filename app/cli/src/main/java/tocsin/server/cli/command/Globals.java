@@ -131,6 +131,17 @@ public final class Globals implements AutoCloseable {
         .map(ApiServer::withScheme);
   }
 
+  /// Whether a command line has `--alertmanager.url`. An address in amtool's configuration file
+  /// does not count, since it is meant for other commands.
+  public static boolean isNamedIn(@Nullable CommandSpec command) {
+    for (CommandSpec each = command; each != null; each = each.parent()) {
+      if (each.commandLine().getParseResult().hasMatchedOption("--alertmanager.url")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /// The server at [#address].
   public ApiServer server() {
     ApiServer server =
@@ -149,6 +160,12 @@ public final class Globals implements AutoCloseable {
     return servers.computeIfAbsent(
         address,
         _ -> new ApiServer(address, httpConfigFile, timeLimit(), System.getenv(), this::debug));
+  }
+
+  /// A server for which `--http.config.file` is not meant.
+  public ApiServer serverWithoutLogin(String address) {
+    return servers.computeIfAbsent(
+        address, _ -> new ApiServer(address, null, timeLimit(), System.getenv(), this::debug));
   }
 
   /// How to log in, for each server that has responded with 401.

@@ -138,10 +138,10 @@ public final class CheckConfig implements Callable<Integer> {
     }
     for (Path file :
         files.isEmpty() && tocsin.isPresent() ? List.of(Path.of("alertmanager.yml")) : files) {
-      var _ =
-          ServerFindings.read(globals, file, ConfigFiles.text(file), tocsin, rules, findings::add);
+      ServerFindings.read(globals, file, ConfigFiles.text(file), tocsin, rules, findings::add)
+          .ifPresent(all -> teams = all.settings().scopes());
     }
-    web.map(ServerFindings::ofWeb).ifPresent(findings::addAll);
+    web.map(file -> ServerFindings.ofWeb(file, teams)).ifPresent(findings::addAll);
     globals.streams().out().print(FindingFormat.JSON.render(findings));
     return findings.stream()
             .anyMatch(each ->
@@ -223,9 +223,7 @@ public final class CheckConfig implements Callable<Integer> {
     }
     // Scripts may compare the output with amtool's.
     if (spec == null || !spec.root().name().equals("amtool")) {
-      UnusedNotes.of(file, all).forEach(line -> out.print(line + "\n"));
-      LayoutNotes.of(read.pipeline().receivers()).forEach(line -> out.print(line + "\n"));
-      AlarmForecast.of(all).forEach(line -> out.print(line + "\n"));
+      ServerFindings.notes(file, all).forEach(line -> out.print(line + "\n"));
     }
     out.print("\n");
     return true;

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import tocsin.config.settings.Scopes;
 import tocsin.config.web.LoadedWebConfig;
+import tocsin.config.web.WebConfig;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.rules.Features;
+import tocsin.server.files.FileWarnings;
 import tocsin.server.files.JoinedFiles;
 import tocsin.yaml.Problems;
 
@@ -67,12 +70,23 @@ public final class ServerFindings {
     }
   }
 
+  /// What is worth knowing about valid files, and is often deliberate.
+  public static List<String> notes(Path file, JoinedFiles all) {
+    return Stream.of(
+            UnusedNotes.of(file, all),
+            LayoutNotes.of(all.server().routing().pipeline().receivers()),
+            AlarmForecast.of(all))
+        .flatMap(List::stream)
+        .toList();
+  }
+
   /// Those of a file for `--web.config.file`.
-  public static List<Finding> ofWeb(Path file) {
+  public static List<Finding> ofWeb(Path file, Scopes teams) {
     var findings = new ArrayList<Finding>();
     try {
-      LoadedWebConfig.load(
-          file, warning -> findings.add(Finding.parse(Level.WARNING, warning, file)));
+      Consumer<String> warn = warning -> findings.add(Finding.parse(Level.WARNING, warning, file));
+      WebConfig config = LoadedWebConfig.load(file, warn).config();
+      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warn);
     } catch (IllegalArgumentException e) {
       findings.addAll(errors(e, file));
     }

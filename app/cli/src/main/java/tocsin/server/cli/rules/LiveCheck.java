@@ -91,10 +91,14 @@ final class LiveCheck {
     return url != null || storageUrl != null || strict;
   }
 
-  /// The mistakes that show without a server.
-  List<Finding> findings(Globals globals, List<Source> sources) {
+  /// The mistakes in the rules, and those that only the series of a server show.
+  List<Finding> findings(Globals globals, List<Source> sources, Optional<ApiServer> live) {
     List<RuleSpec> rules = sources.stream().flatMap(source -> source.rules().stream()).toList();
-    return find(globals, sources, checker(globals, rules)).stream()
+    Function<RuleSpec, List<RuleMistake>> checker =
+        live.isPresent() && !rules.isEmpty()
+            ? new RuleChecker(new PrometheusTarget(live.get()), Optional.empty(), rules)::check
+            : checker(globals, rules);
+    return find(globals, sources, checker).stream()
         .map(each ->
             Finding.of(
                 each.file(),

@@ -1,6 +1,7 @@
 package tocsin.server.cli.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import tocsin.config.rules.RuleFiles;
 import tocsin.config.settings.PerSource;
@@ -39,18 +41,21 @@ import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.files.FileDigests;
+import tocsin.server.replay.Baseline;
+import tocsin.server.replay.MovedGroups;
 import tocsin.server.replay.Night;
-import tocsin.server.replay.PageChanges;
 import tocsin.server.replay.Recording;
 import tocsin.server.replay.ReplayFormat;
 import tocsin.server.replay.ReplayReport;
-import tocsin.server.replay.ReplayReport.Run;
 import tocsin.server.replay.ReplayRun;
 import tocsin.server.replay.ReplayRun.Change;
+import tocsin.server.replay.RuleChanges;
 import tocsin.server.replay.TimeInput;
 import tocsin.server.responses.ApiJson;
 import tocsin.server.responses.ReplayReportResponse;
 import tocsin.storage.local.DataFolder;
+import tocsin.text.LogText;
 import tocsin.version.Version;
 import tocsin.yaml.Problems;
 
@@ -77,11 +82,10 @@ public final class Replay implements Callable<Integer> {
 
   @Option(
       names = "--from",
-      required = true,
+      defaultValue = "7d",
       description =
-          "Start time: RFC 3339, a local time, Unix seconds, or a duration before"
-              + " the end, such as 7d.")
-  String from = "";
+          "Start time: RFC 3339, a local time, Unix seconds, or a duration before the end.")
+  String from = "7d";
 
   @Option(names = "--to", description = "End time (default: now).")
   Optional<String> to = Optional.empty();
@@ -123,8 +127,40 @@ public final class Replay implements Callable<Integer> {
 
   @Option(
       names = "--fail-on",
-      description = "Exit with status 4 if a page is lost; with delayed, also if one comes later.")
+      description =
+          "Exit with status 4 if a page is lost, or a part of the change was not evaluated; with"
+              + " delayed, also if a page comes later.")
   Optional<String> failOn = Optional.empty();
+
+  @Option(
+      names = "--accept",
+      paramLabel = "TEXT",
+      description = "Pass in spite of --fail-on if this text has the code that the report names.")
+  String accepted = "";
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "FOLDER",
+      description = "With --alertmanager.url: replay the files that tocsin check finds here.")
+  Optional<Path> folder = Optional.empty();
+
+  @Option(
+      names = "--base",
+      paramLabel = "FOLDER",
+      description = "A copy of the current folder before the change, which shows what has changed.")
+  Optional<Path> base = Optional.empty();
+
+  @Option(
+      names = "--exclude",
+      paramLabel = "GLOB",
+      description = "Leave out the files and folders whose paths end like this; repeatable.")
+  List<String> excluded = List.of();
+
+  @Option(
+      names = "--max-wait",
+      defaultValue = "10m",
+      description = "Cancel a replay on a member after this time.")
+  String maxWait = "10m";
 
   @Option(
       names = "--night",
@@ -158,6 +194,15 @@ public final class Replay implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    try {
+      return run();
+    } catch (CommandException | IllegalArgumentException e) {
+      // It may quote the files.
+      throw new CommandException(LogText.lines(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private int run() throws InterruptedException {
     if (!List.of("text", "markdown", "json", "html").contains(format)) {
       throw new CommandException("--format: expected text, markdown, json or html, got " + format);
     }
@@ -167,15 +212,14 @@ public final class Replay implements Callable<Integer> {
     if (failOn.filter(kind -> !List.of("lost", "delayed").contains(kind)).isPresent()) {
       throw new CommandException("--fail-on: expected lost or delayed, got " + failOn.get());
     }
-    if (rules.isEmpty() && config.isEmpty() && !(namesMember() && tocsinConfig.isPresent())) {
-      throw new CommandException("expected --rules, --config.file or both");
-    }
+    boolean namesMember = Globals.isNamedIn(spec);
+    checkSelection(namesMember);
     Instant end = to.map(text -> time("--to", text, Instant.now())).orElseGet(Instant::now);
     Instant start = time("--from", from, end);
     if (!start.isBefore(end)) {
       throw new CommandException("start time is not before end time");
     }
-    if (namesMember()) {
+    if (namesMember) {
       Optional<String> local = LOCAL_FLAGS.stream().filter(this::isGiven).findFirst();
       if (local.isEmpty()) {
         return onMember(start, end);
@@ -197,15 +241,28 @@ public final class Replay implements Callable<Integer> {
     }
   }
 
-  /// An address in amtool's configuration file does not count, since it is meant for other
-  /// commands.
-  private boolean namesMember() {
-    for (CommandSpec each = spec; each != null; each = each.parent()) {
-      if (each.commandLine().getParseResult().hasMatchedOption("--alertmanager.url")) {
-        return true;
+  private void checkSelection(boolean namesMember) {
+    if (folder.isPresent()) {
+      Optional<String> other =
+          Stream.concat(
+                  LOCAL_FLAGS.stream(), Stream.of("--rules", "--config.file", "--tocsin.config"))
+              .filter(this::isGiven)
+              .findFirst();
+      if (other.isPresent()) {
+        throw new CommandException(other.get() + " cannot be used with a folder");
       }
+      if (!namesMember) {
+        throw new CommandException(
+            "a folder is replayed on a member; name one with --alertmanager.url");
+      }
+    } else if (base.isPresent() || !excluded.isEmpty()) {
+      throw new CommandException("--base and --exclude need a folder to replay");
+    } else if (rules.isEmpty() && config.isEmpty() && !(namesMember && tocsinConfig.isPresent())) {
+      throw new CommandException("expected --rules, --config.file or both, or a folder");
     }
-    return false;
+    if (!accepted.isEmpty() && failOn.isEmpty()) {
+      throw new CommandException("--accept needs --fail-on");
+    }
   }
 
   private int onMember(Instant start, Instant end) throws InterruptedException {
@@ -213,24 +270,71 @@ public final class Replay implements Callable<Integer> {
       throw new CommandException(
           "--interval cannot be used with --alertmanager.url, because the member has its own");
     }
-    var replay = MemberReplay.run(globals, start, end, night(), rules, config, tocsinConfig);
-    write(replay::report, replay::render);
-    return status(
-        !replay.report().path("lost").isEmpty(),
-        !replay.report().path("delayed").isEmpty(),
+    ChangedFiles files =
+        folder
+            .map(path -> ChangedFiles.in(path, excluded))
+            .orElseGet(() -> ChangedFiles.named(config, tocsinConfig, rules));
+    Optional<ChangedFiles> before = base.flatMap(this::filesBefore);
+    if (files.isEmpty() && before.filter(each -> !each.isEmpty()).isEmpty()) {
+      throw new CommandException("found no configuration or rule file in " + folder.orElseThrow());
+    }
+    ObjectNode request = files.request(before).put("compare", true);
+    request.put("from", start.toString()).put("to", end.toString());
+    request.put("night", night().hours()).put("timeZone", night().zoneName());
+    var replay = MemberReplay.run(globals, request, length("--max-wait", maxWait));
+    return conclude(
+        replay::report,
+        replay::render,
         replay.report().path("warnings").valueStream().map(JsonNode::asText).toList());
   }
 
-  private int status(boolean loses, boolean delays, List<String> warnings) {
-    if (failOn.filter(kind -> loses || (delays && kind.equals("delayed"))).isPresent()) {
+  /// Empty if they are invalid, as before a change that repairs them, or if the folder is new.
+  private Optional<ChangedFiles> filesBefore(Path copy) {
+    if (!Files.isDirectory(copy)) {
+      throw new CommandException("--base: " + copy + " is no folder");
+    }
+    Path here = Path.of("").toAbsolutePath();
+    Path replayed = folder.orElseThrow().toAbsolutePath().normalize();
+    try {
+      return Optional.of(
+          ChangedFiles.in(
+              replayed.startsWith(here) ? copy.resolve(here.relativize(replayed)) : copy,
+              excluded));
+    } catch (CommandException e) {
       globals
           .streams()
           .err()
-          .print("The change would " + (loses ? "lose" : "delay") + " a page.\n");
+          .print(LogText.oneLine("Note: --base is not used: " + e.getMessage()) + "\n");
+      return Optional.empty();
+    }
+  }
+
+  /// Writes a report, and returns the exit status.
+  private int conclude(
+      Supplier<JsonNode> json, Function<ReplayFormat, String> rendered, List<String> warnings) {
+    Optional<Objection> objection =
+        failOn.flatMap(kind -> Objection.to(json.get(), kind.equals("delayed")));
+    String text =
+        switch (format) {
+          case "json" -> LogText.lines(json.get().toPrettyString()) + "\n";
+          case "html" -> rendered.apply(ReplayFormat.HTML);
+          default ->
+              rendered.apply(ReplayFormat.valueOf(format.toUpperCase(Locale.ROOT)))
+                  + objection.map(each -> "\n" + each.advice(accepted) + "\n").orElse("");
+        };
+    file.ifPresentOrElse(
+        path -> CommandFiles.write(path, text), () -> globals.streams().out().print(text));
+    PrintStream err = globals.streams().err();
+    if (objection.isPresent() && !objection.get().isAcceptedIn(accepted)) {
+      err.print(
+          objection.get().reason()
+              + " To accept that, pass --accept="
+              + objection.get().code()
+              + "\n");
       return UNSAFE;
     }
     if (strict && !warnings.isEmpty()) {
-      globals.streams().err().print("The replay is incomplete. " + warnings.getFirst() + "\n");
+      err.print("The replay is incomplete. " + LogText.oneLine(warnings.getFirst()) + "\n");
       return INCOMPLETE;
     }
     return 0;
@@ -275,32 +379,44 @@ public final class Replay implements Callable<Integer> {
               "Note: only a replay on the server has the overrides and calendars of"
                   + " schedules.\n");
     }
-    Change original = compares ? original(changed, own) : changed;
-    ReplayRun.Input input = input(start, end, original, changed, own, network);
-    Optional<Run> before =
-        compares ? Optional.of(run(input, original, "before")) : Optional.empty();
-    var report =
-        new ReplayReport(
-            start, end, input.night(), run(input, changed, compares ? "after" : "replay"), before);
-    write(
-        () -> ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)),
-        each -> each.render(report));
+    Optional<Baseline> baseline = compares ? Optional.of(baseline(changed, own)) : Optional.empty();
+    Change original = baseline.map(Baseline::before).orElse(changed);
+    Change tried =
+        changed.with(
+            new RuleChanges(original.groups(), changed.groups()).afterWithoutRemovedMetrics());
+    var progress = new ProgressBar(globals.streams().err(), "replay");
+    ReplayReport report =
+        Baseline.report(
+            input(start, end, original, tried, own, network), baseline, tried, progress::at);
+    progress.done();
     // A failed query is only a warning of the report, so the command itself does not fail.
     if (report.after().warnings().stream().anyMatch(each -> each.contains("status 401"))) {
       url.map(address -> globals.server(address).loginAdvice())
           .ifPresent(globals.streams().err()::print);
     }
-    PageChanges pages = PageChanges.of(report);
-    return status(!pages.lost().isEmpty(), !pages.delayed().isEmpty(), report.after().warnings());
+    return conclude(
+        () -> ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)),
+        each -> each.render(report),
+        report.after().warnings());
   }
 
-  private Change original(Change changed, Settings own) {
+  private Baseline baseline(Change changed, Settings own) {
     Change read =
         change(
             beforeRules.isEmpty() ? rules : beforeRules,
             beforeConfig.or(() -> config),
             beforeTocsinConfig.isEmpty() ? own : ConfigFiles.settings(beforeTocsinConfig));
-    return read.with(MovedGroups.aligned(read.groups(), changed.groups(), storages(own)));
+    FileDigests now = digests(config, tocsinConfig);
+    FileDigests then =
+        digests(beforeConfig.or(() -> config), beforeTocsinConfig.or(() -> tocsinConfig));
+    return new Baseline(
+        read.with(MovedGroups.aligned(read.groups(), changed.groups(), storages(own))),
+        now.renamedSince(then),
+        now.unevaluatedSince(then, false));
+  }
+
+  private static FileDigests digests(Optional<Path> routing, Optional<Path> settings) {
+    return ChangedFiles.named(routing, settings, List.of()).digests();
   }
 
   private Instant time(String flag, String text, Instant end) {
@@ -354,13 +470,15 @@ public final class Replay implements Callable<Integer> {
           new ReplayStorages(
                   storages,
                   name -> onDisk(storages, name),
+                  Optional.empty(),
                   network,
                   options.parser(),
                   limits.evaluations())
               .open(Stream.concat(original.groups().stream(), changed.groups().stream()).toList()),
           new Recording(
               EventStore.read(data.resolve("history")),
-              Recording.alertNames(original.groups(), changed.groups())),
+              Recording.alertNames(original.groups(), changed.groups()),
+              url.isPresent()),
           start,
           end,
           night(),
@@ -386,11 +504,11 @@ public final class Replay implements Callable<Integer> {
     }
   }
 
-  private static Duration length(String text) {
+  private static Duration length(String flag, String text) {
     try {
       return DurationText.parse(text);
     } catch (IllegalArgumentException e) {
-      throw new CommandException("--interval: " + e.getMessage());
+      throw new CommandException(flag + ": " + e.getMessage());
     }
   }
 
@@ -420,7 +538,7 @@ public final class Replay implements Callable<Integer> {
     var settings =
         new RuleSettings(
             tocsinConfig.isEmpty() || isGiven("--interval")
-                ? length(interval)
+                ? length("--interval", interval)
                 : own.evaluation().interval(),
             own.evaluation().queryOffset(),
             own.evaluation().resendDelay(),
@@ -436,31 +554,7 @@ public final class Replay implements Callable<Integer> {
                 ? OnCallConfig.NONE
                 : own.onCall(),
             List.of())
-        .withWarnings(problems)
+        .withWarnings(problems.recovered().stream().map(String::valueOf).toList())
         .withSources(own.perSource());
-  }
-
-  private Run run(ReplayRun.Input input, Change change, String name) throws InterruptedException {
-    var progress = new ProgressBar(globals.streams().err(), name);
-    try {
-      Run run = ReplayRun.run(input, change, progress::at);
-      progress.done();
-      return run;
-    } catch (IllegalArgumentException e) {
-      throw new CommandException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private void write(Supplier<JsonNode> json, Function<ReplayFormat, String> rendered) {
-    String text =
-        format.equals("json")
-            ? json.get().toPrettyString() + "\n"
-            : rendered.apply(ReplayFormat.valueOf(format.toUpperCase(Locale.ROOT)));
-    if (file.isPresent()) {
-      CommandFiles.write(file.get(), text);
-    } else {
-      PrintStream out = globals.streams().out();
-      out.print(text);
-    }
   }
 }

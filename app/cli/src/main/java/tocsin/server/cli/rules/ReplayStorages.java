@@ -1,5 +1,6 @@
 package tocsin.server.cli.rules;
 
+import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import tocsin.config.settings.ShadowRules;
 import tocsin.config.settings.Storages;
 import tocsin.config.settings.Storages.Source;
 import tocsin.config.storages.PlainRules;
@@ -24,6 +26,8 @@ import tocsin.rules.replay.OpaqueSource;
 import tocsin.rules.replay.RemoteSource;
 import tocsin.server.rulecheck.CheckTarget;
 import tocsin.server.rulecheck.OpaqueTarget;
+import tocsin.server.shadow.rules.PrometheusRules;
+import tocsin.server.shadow.rules.ServerClient;
 import tocsin.storage.read.RemoteReadSource;
 import tocsin.storage.remote.QuerySettings;
 import tocsin.storage.remote.QuerySettings.PartialAnswers;
@@ -34,10 +38,12 @@ import tocsin.storage.remote.Transport;
 /// server.
 ///
 /// @param onDisk gives the embedded store or a `folder` storage by its name
+/// @param prometheus the server of `--prometheus.url`
 /// @param memory limits the responses
 public record ReplayStorages(
     Storages storages,
     Function<String, SeriesSource> onDisk,
+    Optional<Source.Query> prometheus,
     Network network,
     ParserOptions syntax,
     MemoryPool memory) {
@@ -50,6 +56,20 @@ public record ReplayStorages(
     var known = new IdentityHashMap<RuleGroupSpec, SeriesSource>();
     groups.forEach(group -> known.put(group, opened.computeIfAbsent(keyOf(group), this::open)));
     return group -> Objects.requireNonNullElseGet(known.get(group), () -> opened.get(keyOf(group)));
+  }
+
+  /// The rules of that Prometheus.
+  public PrometheusRules prometheusRules() throws IOException {
+    Source.Query query = prometheus.orElseThrow();
+    return new ServerClient(
+            new ShadowRules.Server(query.urls(), List.of(), query.timeout(), query.http()),
+            new HttpSender(query.http(), network, memory))
+        .rules();
+  }
+
+  /// Its samples.
+  public SeriesSource prometheusSamples() {
+    return server(prometheus.orElseThrow(), network, syntax, memory).history();
   }
 
   /// @param tenant present for a team's part of a multi-tenant storage

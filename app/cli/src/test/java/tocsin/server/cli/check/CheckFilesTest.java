@@ -70,13 +70,53 @@ class CheckFilesTest {
   }
 
   @Test
+  void theFilesOfOtherToolsAreSkippedUnlessTheyAreNamed() throws IOException {
+    write("proxy.yml", "{global: {checkNewVersion: false}, entryPoints: {}}");
+    write("shipper.yml", "{clients: [], scrape_configs: [{job_name: a, pipeline_stages: []}]}");
+    write("users.yml", "{groups: [docker], packages: [curl]}");
+    write("chart/values.yaml", "{route: {enabled: false}, oidc: {enabled: true}, image: a}");
+    write("chart/rules.yml", "groups:\n{{- toYaml .Values.groups }}\n- rules: [{alert: A}]");
+    write("playbooks/alertmanager.yml", "- {hosts: all, roles: [alertmanager]}");
+    write("stack/prometheus.yml", "services: {prometheus: {image: a}}");
+    write(
+        "logs.yml",
+        "groups: [{name: a, rules: [{alert: A, expr: 'rate({a=\"b\"} |= \"c\" [5m]) > 1'}]}]");
+    Files.createSymbolicLink(folder.resolve("broken.yml"), folder.resolve("nowhere"));
+
+    assertThat(run("check", "--fail-on=advisory", folder.toString()))
+        .extracting(Result::status, Result::out)
+        .containsExactly(0, "");
+    assertThat(run("check", folder.resolve("users.yml").toString()).status()).isOne();
+  }
+
+  @Test
+  void mistakesAreFoundBehindLinksAndInAnyCaseUnlessTheyAreExcluded(@TempDir Path other)
+      throws IOException {
+    Files.writeString(other.resolve("rules.YML"), RULES.replace("up == 0", "up =="));
+    Files.createSymbolicLink(folder.resolve("linked"), other);
+    Files.createSymbolicLink(other.resolve("back"), folder);
+    write("stage/scrape.yml", "scrape_configs: [{job_name: a}]\nscrape_interval: 1m");
+
+    assertThat(run("check", folder.toString()).out().lines())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("linked/rules.YML:4: error"),
+            line -> assertThat(line).contains("stage/scrape.yml:2: error"));
+    assertThat(
+            run("check", "--exclude=linked", "--exclude=stage/*.yml", folder.toString()).status())
+        .isZero();
+  }
+
+  @Test
   void soundFilesHaveNoFindingAndOthersAreSkipped() {
     assertThat(run("check", "--fail-on=advisory", folder.toString()))
         .isEqualTo(
             new Result(
                 0,
                 "",
-                "Files checked: 3, skipped: 2. Findings: error: 0, warning: 0, advisory: 0.\n"));
+                "If the receiver \"chat\" breaks, nobody will hear of it; name another receiver in"
+                    + " problems.last_resort of tocsin.yml\n"
+                    + "Files checked: 3, skipped: 2. Findings: error: 0, warning: 0, advisory:"
+                    + " 0.\n"));
   }
 
   @ParameterizedTest
@@ -151,7 +191,8 @@ class CheckFilesTest {
   void anAnnotationStaysOneCommand() {
     var finding = Finding.of("a,b.yml", 3, Finding.Level.ADVISORY, "code", "100%\n::error::forged");
     assertThat(FindingFormat.GITHUB.render(List.of(finding)))
-        .isEqualTo("::notice file=a%2Cb.yml,line=3,title=code::100%25%0A::error::forged\n");
+        .isEqualTo(
+            "::notice file=a%2Cb.yml,line=3,title=code::a,b.yml:3: 100%25%0A::error::forged\n");
   }
 
   @Test

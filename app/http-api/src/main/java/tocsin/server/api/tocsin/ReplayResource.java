@@ -1,6 +1,7 @@
 package tocsin.server.api.tocsin;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import jakarta.ws.rs.DELETE;
@@ -14,9 +15,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.OffsetDateTime;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import tocsin.server.files.ReplayedFiles;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.ListingMemory;
 import tocsin.server.http.RequestScope;
@@ -29,6 +32,7 @@ import tocsin.server.replay.Replays;
 import tocsin.server.replay.Replays.Job;
 import tocsin.server.replay.Replays.Rules;
 import tocsin.server.replay.Replays.State;
+import tocsin.server.responses.ApiJson;
 import tocsin.server.responses.ErrorResponse;
 import tocsin.server.responses.ReplayListResponse;
 import tocsin.server.responses.ReplayReportResponse;
@@ -52,13 +56,8 @@ public final class ReplayResource {
   public interface ReplayFactory {
     /// Builds a replay.
     ///
-    /// @param rules empty for the loaded rules
-    /// @param config the text of an alertmanager.yml; empty for the loaded one
-    /// @param settings the same for a tocsin.yml, of which the schedules and the outbox count
     /// @throws IllegalArgumentException with every problem of an invalid text
-    Replays.ReplayRequest of(
-        ReplayRange range, List<Rules> rules, Optional<String> config, Optional<String> settings)
-        throws InterruptedException;
+    Replays.ReplayRequest of(ReplayRange range, Submitted change) throws InterruptedException;
 
     /// The loaded rule files.
     List<String> files();
@@ -70,6 +69,23 @@ public final class ReplayResource {
 
     /// The loaded file that defines an alerting rule.
     Optional<String> fileOf(String alertName);
+  }
+
+  /// What a request changes. All else stays as it is loaded.
+  ///
+  /// @param ruleFiles texts by their paths in a repository
+  /// @param config the text of an alertmanager.yml
+  /// @param settings the same for a tocsin.yml, of which the schedules and the outbox count
+  public record Submitted(
+      Optional<Rules> rules,
+      Map<String, String> ruleFiles,
+      Optional<String> config,
+      Optional<String> settings,
+      Optional<ReplayedFiles> files) {
+    /// What the console's form has.
+    public Submitted(Optional<Rules> rules, Optional<String> config) {
+      this(rules, Map.of(), config, Optional.empty(), Optional.empty());
+    }
   }
 
   /// The time range of a replay.
@@ -106,13 +122,9 @@ public final class ReplayResource {
           Night.parse(
               text(wanted, "night").orElse("22:00-06:00"), text(wanted, "timeZone").orElse("UTC"));
       boolean compares = wanted.path("compare").asBoolean(false);
-      var rules = new ArrayList<Rules>();
-      text(wanted, "rules").ifPresent(text -> rules.add(new Rules(text(wanted, "file"), text)));
-      for (var file : wanted.path("ruleFiles").properties()) {
-        rules.add(new Rules(Optional.of(loadedFile(file.getKey())), file.getValue().asText()));
-      }
-      var range = new ReplayRange(from, to, compares, night);
-      asked = factory.of(range, rules, text(wanted, "config"), text(wanted, "settings"));
+      asked = factory.of(new ReplayRange(from, to, compares, night), submitted(wanted));
+    } catch (JsonMappingException e) {
+      return refused(400, "files: " + e.getOriginalMessage());
     } catch (JsonProcessingException e) {
       return refused(400, "not JSON: " + e.getOriginalMessage());
     } catch (IllegalArgumentException e) {
@@ -124,20 +136,17 @@ public final class ReplayResource {
         .orElseGet(() -> refused(429, "other replays are waiting; try later"));
   }
 
-  /// The loaded file whose path ends most like a path in a repository, or that path for a new file.
-  private String loadedFile(String path) {
-    for (String end = "/" + path; ; end = end.substring(end.indexOf('/', 1))) {
-      String suffix = end;
-      List<String> found =
-          factory.files().stream().filter(file -> ("/" + file).endsWith(suffix)).toList();
-      if (found.size() > 1) {
-        throw new IllegalArgumentException(
-            "ruleFiles: %s could be any of %s".formatted(path, found));
-      }
-      if (!found.isEmpty() || end.indexOf('/', 1) < 0) {
-        return found.isEmpty() ? path : found.getFirst();
-      }
-    }
+  private static Submitted submitted(JsonNode wanted) throws JsonProcessingException {
+    var ruleFiles = new TreeMap<String, String>();
+    wanted.path("ruleFiles").forEachEntry((path, text) -> ruleFiles.put(path, text.asText()));
+    return new Submitted(
+        text(wanted, "rules").map(text -> new Rules(text(wanted, "file"), text)),
+        ruleFiles,
+        text(wanted, "config"),
+        text(wanted, "settings"),
+        wanted.hasNonNull("files")
+            ? Optional.of(ApiJson.MAPPER.treeToValue(wanted.get("files"), ReplayedFiles.class))
+            : Optional.empty());
   }
 
   private static Optional<String> text(JsonNode wanted, String field) {

@@ -7,6 +7,8 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,10 +62,39 @@ final class ManifestCheck {
     conversion.checkFlags();
     List<ObjectDocument> objects =
         convert(Manifests.read(paths, namespace, globals.streams().in()), withSecrets);
+    if (objects.isEmpty()) {
+      throw new CommandException("found no PrometheusRule or AlertmanagerConfig object");
+    }
+    var accepted = new ArrayList<ObjectDocument>();
+    validate(
+        globals,
+        objects,
+        routing(),
+        advisory -> globals.streams().advise(List.of(advisory)),
+        (object, errors) -> {
+          if (errors.isEmpty()) {
+            accepted.add(object);
+          }
+          globals.streams().out().println(errors.orElse(object.in(Path.of("")).id() + ": valid"));
+        });
+    int invalid = objects.size() - accepted.size();
+    if (invalid > 0) {
+      throw new CommandException("failed to validate " + invalid + " object(s)");
+    }
+    return objects;
+  }
+
+  /// @param verdicts gets each object with its errors, one to a line
+  void validate(
+      Globals globals,
+      List<ObjectDocument> objects,
+      AlertmanagerFile.Read routing,
+      Consumer<String> advisories,
+      BiConsumer<ObjectDocument, Optional<String>> verdicts) {
     var teams =
         new TeamConfigs(
             new TeamConfigs.Server(
-                routing(), List.of(), ConfigFiles.settings(Optional.ofNullable(tocsin))),
+                routing, List.of(), ConfigFiles.settings(Optional.ofNullable(tocsin))),
             RuleSyntax.of(Features.parser(globals.features())),
             InstantSource.system());
     var accepted = new JoinedFiles.Accepted(new ArrayList<>());
@@ -71,39 +102,22 @@ final class ManifestCheck {
     for (ObjectDocument object : objects) {
       TeamDocument document = object.in(Path.of(""));
       CompiledDocument compiled = teams.compile(document);
-      compiled
-          .advisories()
-          .forEach(text -> globals.streams().advise(List.of(object.describe(document, text))));
+      compiled.advisories().forEach(text -> advisories.accept(object.describe(document, text)));
       Optional<String> errors = teams.check(compiled);
       if (errors.isEmpty()) {
         accepted.documents().add(document);
       }
-      globals
-          .streams()
-          .out()
-          .println(
-              errors
-                  .map(lines -> object.describe(document, lines))
-                  .orElse(document.id() + ": valid"));
+      verdicts.accept(object, errors.map(lines -> object.describe(document, lines)));
     }
-    int invalid = objects.size() - accepted.documents().size();
-    if (invalid > 0) {
-      throw new CommandException("failed to validate " + invalid + " object(s)");
-    }
-    return objects;
   }
 
-  private List<ObjectDocument> convert(Manifests manifests, boolean withSecrets)
-      throws IOException {
+  List<ObjectDocument> convert(Manifests manifests, boolean withSecrets) throws IOException {
     var objects = new ArrayList<ObjectDocument>();
     for (ObjectKind kind : ObjectKind.values()) {
       for (JsonNode object : manifests.of(kind)) {
         objects.add(
             conversion.convert(kind, object, withSecrets ? manifests : References.NOT_READ));
       }
-    }
-    if (objects.isEmpty()) {
-      throw new CommandException("found no PrometheusRule or AlertmanagerConfig object");
     }
     if (objects.stream().noneMatch(each -> each.kind() == TeamDocument.Kind.ALERTMANAGER)) {
       conversion.missingBase().ifPresent(objects::add);

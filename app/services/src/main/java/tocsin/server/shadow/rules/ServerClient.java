@@ -37,6 +37,12 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
     return first(settings.urls(), this::fetch);
   }
 
+  /// The same, for a replay.
+  public PrometheusRules rules() throws IOException {
+    return first(
+        settings.urls(), replica -> PrometheusRules.of(fetch(replica), config(replica).orElse("")));
+  }
+
   private Server fetch(URI replica) throws IOException {
     JsonNode groups = read(get(replica, "rules")).data().path("groups");
     if (!groups.isArray()) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tocsin.duration.DurationText;
+import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.ReplayResource.ReplayFactory;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.http.RequestScope;
@@ -105,7 +106,7 @@ public final class ReplayPage {
       String rule,
       boolean showsRouting) {}
 
-  /// @param again the link to the form with this replay's input
+  /// @param again the link to the form with this replay's input; empty if the form cannot hold it
   record Replayed(
       String id,
       String subject,
@@ -185,7 +186,7 @@ public final class ReplayPage {
               : Optional.of(new Rules(Optional.of(typed.file()), typed.rules()));
       Optional<String> config = Optional.of(typed.config()).filter(text -> !text.isEmpty());
       Replays.ReplayRequest asked =
-          replaying.factory().of(range, rules.stream().toList(), config, Optional.empty());
+          replaying.factory().of(range, new ReplayResource.Submitted(rules, config));
       Job job =
           replaying
               .replays()
@@ -224,7 +225,8 @@ public final class ReplayPage {
 
   private static Replayed replayed(Job job) {
     int percent = (int) (100 * job.progress());
-    String again = Link.to("rules/replay").with("of", job.id()).toString();
+    String again =
+        job.asked().fitsForm() ? Link.to("rules/replay").with("of", job.id()).toString() : "";
     return switch (job.state()) {
       case State.Waiting() ->
           new Replayed(

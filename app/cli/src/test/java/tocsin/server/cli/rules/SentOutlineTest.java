@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import tocsin.config.alertmanager.RoutingOutline;
+import tocsin.config.settings.MustacheFields;
 import tocsin.server.cli.command.ConfigFiles;
 
-class SentRoutingTest {
+class SentOutlineTest {
   @Test
   void itHasNoSecretOrFileAndStillLoads() {
     String text =
@@ -20,9 +22,12 @@ class SentRoutingTest {
               - {url: 'http://127.0.0.1:1/hidden', http_config: {basic_auth: {username: hidden, password: hidden}}}
         """;
     Path file = Path.of("alertmanager.yml");
-    String sent = SentRouting.of(ConfigFiles.read(file, text).printed());
+    String sent = new RoutingOutline(ConfigFiles.read(file, text).document()).text();
+    RoutingOutline received = RoutingOutline.parse(sent);
+
     assertThat(sent).doesNotContain("hidden").contains("log_file");
-    assertThat(ConfigFiles.read(file, sent).pipeline().receivers().getFirst().integrations())
-        .hasSize(3);
+    assertThat(ConfigFiles.read(file, received.withoutIntegrations()).pipeline().route().children())
+        .hasSize(1);
+    assertThat(received.receivers("", MustacheFields.NONE).getFirst().integrations()).hasSize(3);
   }
 }

@@ -1,4 +1,4 @@
-package tocsin.server.cli.rules;
+package tocsin.server.replay;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,12 +13,12 @@ import tocsin.rules.RuleGroupSpec;
 
 /// Pairs the groups of two versions that are kept in different folders. A file's path decides when
 /// its groups are evaluated, so a comparison would otherwise find differences between equal rules.
-final class MovedGroups {
+public final class MovedGroups {
   private MovedGroups() {}
 
   /// The groups of `before`, each in the file of its counterpart in `after`: the next one with its
   /// name and storage.
-  static List<RuleGroupSpec> aligned(
+  public static List<RuleGroupSpec> aligned(
       List<RuleGroupSpec> before, List<RuleGroupSpec> after, Storages storages) {
     Set<String> oldKeys = keys(before);
     Set<String> newKeys = keys(after);
