@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.DirectAlerts;
+import tocsin.alert.EventLabels;
 import tocsin.duration.Instants;
 import tocsin.incident.JoiningAlerts.Joining;
 import tocsin.labels.Fingerprint;
@@ -251,9 +252,11 @@ public final class TakenGroups {
             : alert.startsAt().isAfter(taking.at()));
   }
 
-  /// Each of Tocsin's own alerts is about another failure, or another question.
+  /// Each of Tocsin's own alerts is about another failure, or another question. So is each alert
+  /// whose name says nothing about its failure.
   private static boolean mayJoin(Alert alert) {
     return !alert.name().equals(Heartbeat.MISSING)
+        && !EventLabels.hasGenericName(alert.labels())
         && !AlarmLabels.isAlarm(alert.labels())
         && !DirectAlerts.isDirect(alert.labels());
   }

@@ -177,6 +177,25 @@ class RespondersTest {
         .containsEntry(Notification.NOTE, "ana: Failing over");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "uptime,event_sender,uptime,true",
+    "Uptime,dedup_key,key,true",
+    "DatasourceNoData,event_sender,grafana,true",
+    "DatasourceError,event_sender,,true",
+    "DiskFull,event_sender,grafana,false"
+  })
+  void anAlertWhoseNameSaysNothingEscalates(String name, String label, String value, boolean does) {
+    start(on, 1);
+    String[] labels = {"event_sender", "other", label, value == null ? "" : value};
+    Alert first = fire(on, name, "0", labels);
+    on.until(60);
+    take(on, "ana", List.of(first));
+    Alert other = fire(on, name, "1", labels);
+    on.until(1_300);
+    assertThat(firstSent(on, "ben", other)).isEqualTo(does ? 330 + 900 : Long.MAX_VALUE);
+  }
+
   @Test
   void anAlertThatEscalatesOnAnotherRouteIsNotCovered() {
     on.steps.put("sms", List.of(OnCallWorld.to("boss", 60)));
