@@ -80,7 +80,7 @@ public record Handoffs(AlertPipeline pipeline, InstantSource clock) {
   }
 
   private static String title(Labels group, List<Alert> firing) {
-    List<String> names = firing.stream().map(Alert::name).distinct().sorted().toList();
+    List<String> names = firing.stream().map(Alert::title).distinct().sorted().toList();
     String place = Places.of(group);
     return Responders.cut(
         String.join(", ", names.subList(0, Math.min(names.size(), MAX_NAMES)))

@@ -100,7 +100,7 @@ public final class PagesByHand {
     labels.put(FROM, request.by());
     labels.put(DirectAlerts.RECEIVER, request.receiver());
     labels.put("tocsin_page", ids.get());
-    String subject = request.about().map(alert -> " about " + alert.name()).orElse("");
+    String subject = request.about().map(alert -> " about " + alert.title()).orElse("");
     var annotations =
         Map.of(
             SUMMARY, request.note(),

@@ -25,7 +25,7 @@ record AlertSummary(Notification notification, String externalUrl) {
   }
 
   private static String name(Alert alert) {
-    String name = alert.labels().get("alertname");
+    String name = alert.title();
     return name.isEmpty() ? alert.labels().toString() : name;
   }
 

@@ -159,7 +159,7 @@ final class AlertList {
   }
 
   private static String names(List<Entry> alerts) {
-    List<String> names = alerts.stream().map(Entry::name).distinct().toList();
+    List<String> names = alerts.stream().map(Entry::title).distinct().toList();
     return names.stream()
             .limit(MAX_NAMES)
             .map(name -> Lines.one(name, Headline.MAX_NAME))

@@ -77,6 +77,10 @@ record Entry(
     return alert.name();
   }
 
+  String title() {
+    return alert.title();
+  }
+
   boolean isResolved() {
     return change == Change.RESOLVED;
   }

@@ -27,11 +27,11 @@ final class Headline {
     Entry worst = entries.getFirst();
     List<Entry> shown =
         entries.stream().filter(each -> each.isResolved() == worst.isResolved()).toList();
-    List<Entry> alike = shown.stream().filter(each -> each.name().equals(worst.name())).toList();
+    List<Entry> alike = shown.stream().filter(each -> each.title().equals(worst.title())).toList();
     String what =
         (worst.isResolved() ? "[RESOLVED]" : severity(worst))
             + " "
-            + (worst.name().isEmpty() ? "Alert" : Lines.one(worst.name(), MAX_NAME));
+            + (worst.title().isEmpty() ? "Alert" : Lines.one(worst.title(), MAX_NAME));
     String headline = what + where(alike, MAX_LENGTH - what.length());
 
     int others = shown.size() - alike.size();
@@ -62,8 +62,8 @@ final class Headline {
     return shown.stream()
         .filter(each -> each.change() == Entry.Change.NEW)
         .findFirst()
-        .filter(each -> !each.name().equals(worst.name()))
-        .map(each -> ", new: " + Lines.one(each.name(), MAX_NAME));
+        .filter(each -> !each.title().equals(worst.title()))
+        .map(each -> ", new: " + Lines.one(each.title(), MAX_NAME));
   }
 
   /// Names one place, or two short ones, and counts the other alerts. In a storm, no single place

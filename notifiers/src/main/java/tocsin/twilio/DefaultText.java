@@ -96,7 +96,7 @@ final class DefaultText {
   }
 
   private static String name(Alert alert) {
-    String name = alert.labels().get(Labels.ALERT_NAME);
+    String name = alert.title();
     return name.isEmpty() ? alert.labels().toString() : name;
   }
 }

@@ -81,6 +81,19 @@ final class ComposerTest {
     assertThat(compose(SendContext.FIRST, notification(alerts)).headline()).isEqualTo(headline);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "alertname=monit event_sender=monit, [FIRING] Orders fail on db",
+    "alertname=Uptime event_sender=monit dedup_key=7, [FIRING] Orders fail on db",
+    "alertname=DatasourceError, [FIRING] DatasourceError: Orders fail on db",
+    "alertname=Errors event_sender=grafana, [FIRING] Errors on db"
+  })
+  void theHeadlineHasTheSummaryIfTheNameSaysNothing(String labels, String headline)
+      throws InterruptedException {
+    Alert alert = firing(labels + " instance=db", "summary", "Orders fail\nSince noon");
+    assertThat(compose(SendContext.FIRST, notification(alert)).headline()).isEqualTo(headline);
+  }
+
   @Test
   void eachSentenceOfAnAlarmAppearsOnce() throws InterruptedException {
     Labels text =

@@ -75,6 +75,17 @@ public record Alert(
     return labels.get(Labels.ALERT_NAME);
   }
 
+  /// What people call it: its name, or its summary if the name says nothing about the failure.
+  public String title() {
+    String summary = annotations.get("summary");
+    if (summary.isBlank() || !EventLabels.hasGenericName(labels)) {
+      return name();
+    }
+    String line = summary.strip().lines().findFirst().orElse("");
+    // The summary of a rule whose query has failed is about what the rule would have found.
+    return EventLabels.isFailedQuery(labels) ? name() + ": " + line : line;
+  }
+
   /// Whether it was posted with only an end. That is then its start too, and each refresh moves it.
   public boolean hasNoStart() {
     return startsAt.equals(endsAt);

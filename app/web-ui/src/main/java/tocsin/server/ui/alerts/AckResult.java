@@ -119,7 +119,7 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
     String comment = held.by().comment();
     return "%s stays acknowledged by %s until %s%s"
         .formatted(
-            held.alert().name(),
+            held.alert().title(),
             held.by().by(),
             Phrases.time(held.by().until()),
             comment.isEmpty() ? "." : ": " + comment);

@@ -145,7 +145,7 @@ public final class RespondPage {
     Set<Fingerprint> group = Set.copyOf(acks.withGroups(List.of(alert.fingerprint())));
     return new Subject(
         alert.fingerprint().toString(),
-        alert.name(),
+        alert.title(),
         group.size(),
         group.size() > 1,
         acks.notes().reversed().stream()

@@ -84,7 +84,7 @@ final class Drafts {
       cells.add(new Cell(CellKind.GRAPH, ""));
     }
     return new Notebook(
-        "Investigation of " + alert.name(),
+        "Investigation of " + alert.title(),
         DurationText.format(Duration.ofMinutes(Math.max(range.toMinutes(), MARGIN.toMinutes()))),
         end.toString(),
         rule.map(AlertRules.Rule::storage).orElse(""),
