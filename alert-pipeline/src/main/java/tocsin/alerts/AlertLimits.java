@@ -16,6 +16,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.labels.Fingerprint;
 import tocsin.memory.Admission;
 import tocsin.memory.Footprint;
@@ -65,6 +66,10 @@ public final class AlertLimits {
 
   /// The maximum age of the count of firing alerts.
   private static final Duration RECOUNT_INTERVAL = Duration.ofSeconds(1);
+
+  /// Owns the memory of resolved events. All events of a sender have one name, so a flood that a
+  /// person has ended would otherwise keep new ones out for as long as it is retained.
+  private static final String ENDED_EVENTS = "(resolved events)";
 
   private static final String OTHER_NAMES = "(others)";
   private static final String TOO_MANY = "Alert limit reached; rejecting new alerts";
@@ -232,9 +237,9 @@ public final class AlertLimits {
     return pool.used() - floods + bytes <= pool.limit() / RARE_SHARE_DIVISOR;
   }
 
-  private void charge(Alert alert, long bytes) {
-    teams.add(alert, bytes);
-    String name = alert.name();
+  private void charge(Tracked entry, long bytes) {
+    teams.add(entry, bytes);
+    String name = entry.owner;
     MemoryPool pool = bounds.memory();
     pool.add(name, bytes);
     if (pool.usedBy(name) > pool.limit() / RARE_NAME_DIVISOR) {
@@ -269,8 +274,17 @@ public final class AlertLimits {
   /// Updates the reservation of a new or changed alert.
   void reserve(Tracked entry) {
     swept.remove(entry.alert().name());
-    int bytes = size(entry.alert());
-    charge(entry.alert(), (long) bytes - entry.reservedBytes);
+    Alert alert = entry.alert();
+    boolean isEndedEvent =
+        alert.isResolved(alert.updatedAt()) && EventLabels.isEvent(alert.labels());
+    String owner = isEndedEvent ? ENDED_EVENTS : alert.name();
+    if (!owner.equals(entry.owner)) {
+      charge(entry, -entry.reservedBytes);
+      entry.reservedBytes = 0;
+      entry.owner = owner;
+    }
+    int bytes = size(alert);
+    charge(entry, (long) bytes - entry.reservedBytes);
     entry.reservedBytes = bytes;
   }
 
@@ -337,7 +351,7 @@ public final class AlertLimits {
 
   void removed(Tracked entry) {
     Alert alert = entry.alert();
-    charge(alert, -entry.reservedBytes);
+    charge(entry, -entry.reservedBytes);
     Set<Fingerprint> bucket = names.get(alert.name());
     if (bucket != null && bucket.remove(alert.fingerprint()) && bucket.isEmpty()) {
       names.remove(alert.name());

@@ -3,8 +3,10 @@ package tocsin.alerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.duration.Instants;
 import tocsin.replica.Replication;
 
@@ -31,6 +33,11 @@ public final class AlertMerge {
   ///
   /// @param versions at least one version
   public static Alert of(Collection<Alert> versions, Instant now) {
+    Alert newest = Collections.max(versions, BY_AGE);
+    if (EventLabels.isEvent(newest.labels())) {
+      // Nothing repeats an event, so a wrong guess would last. The record of its key has the order.
+      return newest;
+    }
     return versions.stream()
         .sorted(BY_AGE)
         .reduce((known, posted) ->

@@ -177,6 +177,24 @@ public final class AlertStore {
     return put(raised, true);
   }
 
+  /// Stores an event's alert as it is, in place of every member's version: its writer has decided
+  /// the order. Completes once it is durable, or with false if a limit rejected it.
+  public CompletableFuture<Boolean> putEvent(Alert sent) {
+    Alert alert = withUniqueFingerprint(sent);
+    release(alert.fingerprint());
+    ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
+    Tracked before = known.get(alert.fingerprint());
+    if (!admit(before, alert, /* fromRule= */ false)) {
+      return CompletableFuture.completedFuture(false);
+    }
+    Alert version = before == null ? alert : withinMemory(before, alert);
+    if (before != null) {
+      replaceOthers(before, version, writes);
+    }
+    writeOwn(alert.labels().fingerprintBits(), version, writes);
+    return writes.done().toCompletableFuture().thenApply(_ -> true);
+  }
+
   private CompletableFuture<Integer> put(List<Alert> posted, boolean fromRule) {
     ReplicatedMap.Writes<AlertKey, Alert> writes = map.writes();
     var written = new ArrayList<Tracked>(0);
@@ -211,26 +229,31 @@ public final class AlertStore {
         .thenApply(_ -> rejectedTotal);
   }
 
-  /// Returns the alert, with the label [#COLLISION] added if other labels already have its
+  private Alert withUniqueFingerprint(Alert alert) {
+    Labels labels = uniqueLabels(alert.labels());
+    return labels.equals(alert.labels()) ? alert : alert.labelled(labels);
+  }
+
+  /// Returns the labels, with the label [#COLLISION] added if others already have their
   /// fingerprint. All state is keyed by fingerprint, and anyone can construct a collision. The
   /// alert keeps the added label for as long as it is stored.
-  private Alert withUniqueFingerprint(Alert alert) {
-    Tracked holder = known.get(alert.labels().fingerprintBits());
-    if (holder != null && holder.alert().labels().equals(alert.labels())) {
-      return alert;
+  public Labels uniqueLabels(Labels posted) {
+    Tracked holder = known.get(posted.fingerprintBits());
+    if (holder != null && holder.alert().labels().equals(posted)) {
+      return posted;
     }
-    Labels earlier = collided.isEmpty() ? null : collided.get(alert.labels());
+    Labels earlier = collided.isEmpty() ? null : collided.get(posted);
     if (earlier != null) {
-      return alert.labelled(earlier);
+      return earlier;
     }
     if (holder == null) {
-      return alert;
+      return posted;
     }
     for (int number = 1; ; number++) {
-      Labels labels = alert.labels().with(COLLISION, String.valueOf(number));
+      Labels labels = posted.with(COLLISION, String.valueOf(number));
       Tracked other = known.get(labels.fingerprintBits());
       if (other == null || other.alert().labels().equals(labels)) {
-        return alert.labelled(labels);
+        return labels;
       }
     }
   }
@@ -287,15 +310,9 @@ public final class AlertStore {
       ReplicatedMap.Writes<AlertKey, Alert> writes,
       List<Tracked> written) {
     Instant now = loop.now();
-    Optional<AlertLimits.Exceeded> exceeded = check(before, posted, fromRule, now);
-    if (exceeded.isPresent()) {
-      AlertLimits.Exceeded limit = exceeded.get();
-      listeners.forEach(listener -> listener.rejected(posted, limit.reason(), limit.message()));
-      pool.forget(posted.labels().fingerprintBits());
+    if (!admit(before, posted, fromRule)) {
       return false;
     }
-    Alert old = before == null ? null : before.alert();
-    listeners.forEach(listener -> listener.arrived(old, posted));
     Alert merged =
         before == null ? posted : AlertMerge.onto(before.alert(), withinMemory(before, posted));
     if (before != null
@@ -308,6 +325,20 @@ public final class AlertStore {
     if (after != null) {
       written.add(after);
     }
+    return true;
+  }
+
+  /// Reports a post to the listeners as arrived, or as rejected by a limit.
+  private boolean admit(@Nullable Tracked before, Alert posted, boolean fromRule) {
+    Optional<AlertLimits.Exceeded> exceeded = check(before, posted, fromRule, loop.now());
+    if (exceeded.isPresent()) {
+      AlertLimits.Exceeded limit = exceeded.get();
+      listeners.forEach(listener -> listener.rejected(posted, limit.reason(), limit.message()));
+      pool.forget(posted.labels().fingerprintBits());
+      return false;
+    }
+    Alert old = before == null ? null : before.alert();
+    listeners.forEach(listener -> listener.arrived(old, posted));
     return true;
   }
 
@@ -590,6 +621,11 @@ public final class AlertStore {
   /// The mutable entry of an alert, firing or resolved.
   public @Nullable Tracked tracked(Fingerprint id) {
     return known.get(id);
+  }
+
+  /// Whether no other member has a version of an alert, so that this one has received it.
+  public boolean isOnlyOwn(Tracked alert) {
+    return alert.sources().equals(List.of(self));
   }
 
   /// Calls back for each alert, including resolved ones.

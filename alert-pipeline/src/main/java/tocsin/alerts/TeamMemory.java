@@ -54,7 +54,7 @@ final class TeamMemory {
     if (!label.equals(quotas.label())) {
       label = quotas.label();
       teams.clear();
-      stored.accept(entry -> add(entry.alert(), entry.reservedBytes));
+      stored.accept(entry -> add(entry, entry.reservedBytes));
     }
     if (label.isEmpty()) {
       return Optional.empty();
@@ -64,21 +64,21 @@ final class TeamMemory {
   }
 
   /// Records that an alert has grown, or shrunk if `bytes` is negative.
-  void add(Alert alert, long bytes) {
+  void add(Tracked entry, long bytes) {
     if (label.isEmpty() || bytes == 0) {
       return;
     }
-    String team = alert.labels().get(label);
+    String team = entry.alert().labels().get(label);
     Usage usage = teams.computeIfAbsent(team, _ -> new Usage());
-    long before = usage.ofName(alert.name());
+    long before = usage.ofName(entry.owner);
     long after = before + bytes;
     usage.total += bytes;
     usage.inRareNames += ifRare(after) - ifRare(before);
     if (after != 0) {
-      usage.byName.put(alert.name(), after);
+      usage.byName.put(entry.owner, after);
       return;
     }
-    usage.byName.remove(alert.name());
+    usage.byName.remove(entry.owner);
     if (usage.byName.isEmpty()) {
       teams.remove(team);
     }

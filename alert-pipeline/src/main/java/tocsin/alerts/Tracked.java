@@ -15,12 +15,16 @@ public final class Tracked extends AlertVersions {
   /// The bytes that [AlertLimits] has reserved for it.
   int reservedBytes;
 
+  /// The name that these bytes count against.
+  String owner;
+
   private boolean ungrouped;
   private boolean hasDeferredExpiry;
 
   /// Creates an entry with its first version.
   public Tracked(Alert first) {
     this.alert = first;
+    this.owner = first.name();
     this.labelSummary = LabelSummary.of(first.labels());
   }
 

@@ -23,10 +23,14 @@ import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.alert.DirectAlerts;
+import tocsin.alert.EventLabels;
 import tocsin.alerts.AlertLimits;
 import tocsin.alerts.AlertStore;
 import tocsin.alerts.Tracked;
 import tocsin.dispatch.Dispatcher;
+import tocsin.events.EventRecords;
+import tocsin.events.Events;
+import tocsin.events.RefusedEvents;
 import tocsin.history.Event;
 import tocsin.history.History;
 import tocsin.history.Recorder;
@@ -92,6 +96,7 @@ public final class AlertPipeline {
   private final Escalations escalations;
   private final Responders responders;
   private final PagesByHand pages;
+  private final Events events;
   private final Rosters rosters;
   private final Receipts receipts;
   private final SenderReadiness readiness;
@@ -191,6 +196,17 @@ public final class AlertPipeline {
     var outages = new Outages(maps.uptime(), loop, dependencies.replication().restoredFrom());
     returning = new ReturningAlerts(loop, readiness, alerts, outages, notifications);
     dispatcher = newDispatcher(maps, settings, registry);
+    events =
+        new Events(
+            new Events.Dependencies(
+                loop,
+                dependencies.peers(),
+                alerts,
+                new EventRecords(maps.events(), settings.alerts().memory(), registry),
+                acks,
+                outages,
+                new RefusedEvents(loop::now, rejections, this::wouldNotify),
+                this::posted));
     recovery =
         new OutageRecovery(
             new OutageRecovery.Dependencies(
@@ -473,9 +489,11 @@ public final class AlertPipeline {
     return overLimit;
   }
 
-  /// Whether an alert that is not stored would reach a receiver if it were.
+  /// Whether an alert that is not stored, or an event that does not fire, would reach a receiver if
+  /// it did.
   public boolean wouldNotify(Labels alert) {
-    return alerts.get(alert.fingerprint()) == null
+    Alert stored = alerts.get(alert.fingerprint());
+    return (stored == null || (EventLabels.isEvent(alert) && stored.isResolved(loop.now())))
         && !mutes.isSuppressed(alert, loop.now())
         && !mutes.isDiscarded(alert);
   }
@@ -607,9 +625,13 @@ public final class AlertPipeline {
   /// @param posted with `updatedAt` set to now
   public CompletableFuture<Integer> put(List<Alert> posted) {
     isolation.posted();
-
     posted.forEach(arrivals);
     return alerts.put(DirectAlerts.routed(posted));
+  }
+
+  private void posted(Alert event) {
+    isolation.posted();
+    arrivals.accept(event);
   }
 
   /// Like [#put], for the alerts that this member raises about heartbeats, schedules, silences and
@@ -722,6 +744,11 @@ public final class AlertPipeline {
   /// Taken groups and notes.
   public Responders responders() {
     return responders;
+  }
+
+  /// The events of senders that report an incident once.
+  public Events events() {
+    return events;
   }
 
   /// The pages that people send.

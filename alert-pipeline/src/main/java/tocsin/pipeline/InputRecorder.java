@@ -63,12 +63,20 @@ final class InputRecorder {
       }
     } else if (!wasFiring) {
       recorder.add(
-          Event.of(now, Event.Kind.RECEIVED, posted.labels(), new Detail.Note(origin)).with(times));
+          Event.of(now, Event.Kind.RECEIVED, posted.labels(), detailOf(posted)).with(times));
     } else if (known != null && !known.annotations().equals(posted.annotations())) {
       recorder.add(
           Event.of(
               now, Event.Kind.UPDATED, posted.labels(), new Detail.Note("annotations changed")));
     }
+  }
+
+  /// The history has no annotations, so it keeps the title of an alert that only this tells apart.
+  private Detail detailOf(Alert started) {
+    String title = started.title();
+    return origin.isEmpty() && !title.equals(started.name())
+        ? new Detail.Quote(excerpt(title))
+        : new Detail.Note(origin);
   }
 
   void silence(Silence silence) {
@@ -92,11 +100,15 @@ final class InputRecorder {
 
   /// The author and the start of the comment.
   static String describe(Silence silence) {
-    String comment = silence.comment().strip().lines().findFirst().orElse("");
-    if (comment.codePointCount(0, comment.length()) > MAX_COMMENT) {
-      comment = comment.substring(0, comment.offsetByCodePoints(0, MAX_COMMENT)) + "...";
-    }
+    String comment = excerpt(silence.comment());
     String author = silence.createdBy().isBlank() ? silence.id() : silence.createdBy();
     return comment.isEmpty() ? author : author + " (" + comment + ")";
+  }
+
+  private static String excerpt(String text) {
+    String line = text.strip().lines().findFirst().orElse("");
+    return line.codePointCount(0, line.length()) > MAX_COMMENT
+        ? line.substring(0, line.offsetByCodePoints(0, MAX_COMMENT)) + "..."
+        : line;
   }
 }

@@ -8,6 +8,9 @@ import tocsin.alerts.AlertSchema;
 import tocsin.dispatch.GroupKey;
 import tocsin.dispatch.GroupSchema;
 import tocsin.dispatch.GroupState;
+import tocsin.events.EventKey;
+import tocsin.events.EventRecord;
+import tocsin.events.EventSchema;
 import tocsin.incident.AckSchema;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Incident;
@@ -59,7 +62,8 @@ record PipelineMaps(
     ReplicatedMap<GroupKey, GroupState> groups,
     ReplicatedMap<LogKey, Notification> deferred,
     ReplicatedMap<IncidentKey, TakingSchema.Entry> takings,
-    ReplicatedMap<String, Note> notes) {
+    ReplicatedMap<String, Note> notes,
+    ReplicatedMap<EventKey, EventRecord> events) {
   static PipelineMaps open(
       Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
     return new PipelineMaps(
@@ -79,6 +83,7 @@ record PipelineMaps(
         replication.open(new GroupSchema(), loop),
         replication.open(new DeferredSchema(), loop),
         replication.open(new TakingSchema(), loop),
-        replication.open(new NoteSchema(), loop));
+        replication.open(new NoteSchema(), loop),
+        replication.open(new EventSchema(), loop));
   }
 }

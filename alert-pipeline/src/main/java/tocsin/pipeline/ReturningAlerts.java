@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.alerts.AlertStore;
 import tocsin.duration.Instants;
 import tocsin.incident.continuity.Continuity;
@@ -81,14 +82,19 @@ final class ReturningAlerts {
     }
     if (known == null) {
       add(new Arrival(posted, Optional.empty(), origin));
-    } else if (known.isResolved(loop.now()) || !posted.startsAt().equals(posted.updatedAt())) {
-      // An alert without a start gets its time of arrival, so its refresh shows nothing.
+    } else if (known.isResolved(loop.now()) || hasOwnStart(posted)) {
       Instant lastHeard =
           Instants.later(known.startsAt(), Instants.earlier(known.updatedAt(), known.endsAt()));
       if (Continuity.isNew(posted, lastHeard, Evidence.OUTAGE)) {
         add(new Arrival(posted, Optional.of(lastHeard), origin));
       }
     }
+  }
+
+  /// An alert without a start gets its time of arrival, so its refresh shows nothing. The alert of
+  /// an event gets that time only when it begins a new incident.
+  private static boolean hasOwnStart(Alert posted) {
+    return !posted.startsAt().equals(posted.updatedAt()) || EventLabels.isEvent(posted.labels());
   }
 
   /// A rule keeps the start of a held alert that fires again.

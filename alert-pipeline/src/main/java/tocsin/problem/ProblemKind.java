@@ -19,6 +19,7 @@ public enum ProblemKind {
       Level.CRITICAL, "routes", Alarm.after(1, "TocsinAlertsUnrouted", Origin.PIPELINE)),
   ALERTS_REFUSED(Level.CRITICAL, "history", Alarm.after(1, "TocsinAlertsRefused", Origin.PIPELINE)),
   ALERTS_REJECTED(Level.CRITICAL, "history", Alarm.after(3, "TocsinAlertsRejected", Origin.MEMBER)),
+  EVENT_REFUSED(Level.CRITICAL, "history", Alarm.after(1, "TocsinEventRefused", Origin.MEMBER)),
   RULE_FAILING(
       Level.CRITICAL, "rules?state=unhealthy", Alarm.after(10, "TocsinRuleFailing", Origin.MEMBER)),
   RULES_REMOVED(Level.CRITICAL, "rules", Alarm.after(1, "TocsinRulesRemoved", Origin.MEMBER)),

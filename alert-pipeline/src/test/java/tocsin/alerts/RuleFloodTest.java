@@ -66,6 +66,21 @@ final class RuleFloodTest {
     assertThat(rejected(store.put(distinct))).isBetween(800, 900);
   }
 
+  @Test
+  void aFloodOfEventsLeavesRoomForItsSenderOnceItIsResolved() {
+    List<Alert> events =
+        alerts("uptime", 2_000).stream()
+            .map(each -> each.labelled(each.labels().with("event_sender", "uptime")))
+            .toList();
+    assertThat(rejected(store.put(events))).isPositive();
+    assertThat(rejected(store.put(events.subList(1_990, 2_000)))).isEqualTo(10);
+
+    for (Alert each : store.select(entry -> entry.alert().name().equals("uptime"))) {
+      var _ = store.putEvent(each.heardAt(loop.now()).endingAt(loop.now()));
+    }
+    assertThat(rejected(store.put(events.subList(1_990, 2_000)))).isZero();
+  }
+
   private int rejected(CompletableFuture<Integer> put) {
     loop.advance(Duration.ofSeconds(1));
     return put.resultNow();

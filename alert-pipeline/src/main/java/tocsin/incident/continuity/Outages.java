@@ -53,6 +53,12 @@ public final class Outages {
     return last;
   }
 
+  /// Whether the cluster's data was restored from a backup after a time.
+  public boolean wasRestoredAfter(Instant time) {
+    return periods().tailMap(time, false).values().stream()
+        .anyMatch(period -> period.backup().isPresent());
+  }
+
   private void keepMarking() {
     mark();
     loop.after(PRECISION, this::keepMarking);

@@ -37,7 +37,7 @@ record AlarmRows(
       case TEAM_CONFIG_REJECTED, SERIES_WITHOUT_SOURCE, SOURCES_MERGED -> false;
       // Its detector lowers the severity while another source lives.
       case SOURCE_SILENT -> !usual.has(AlarmLabels.COPY);
-      case TEAM_LIMIT_REACHED, ALERTS_REJECTED -> hasLostPage;
+      case TEAM_LIMIT_REACHED, ALERTS_REJECTED, EVENT_REFUSED -> hasLostPage;
       case ALERTS_UNROUTED ->
           problem.lost().stream().anyMatch(each -> Severity.of(each) == Severity.CRITICAL);
       default -> true;

@@ -124,6 +124,7 @@ public final class ProblemMonitor {
             receivers,
             new UnroutedAlerts(parts.pipeline(), parts.host(), this::routes),
             refusals,
+            parts.pipeline().events().refusals(),
             watchdogs,
             new LongSilences(parts.pipeline()),
             outlet::sent,

@@ -53,6 +53,7 @@ class EndpointRolesTest {
       POST /api/tocsin/v1/config/on-call/rollback admin
       POST /api/tocsin/v1/config/rules/rollback editor
       POST /api/tocsin/v1/events viewer
+      POST /api/tocsin/v1/events/resolve editor
       POST /api/tocsin/v1/events/{fingerprint}/resolve editor
       POST /api/tocsin/v1/heartbeats/{name: .+}/fail sender
       POST /api/tocsin/v1/heartbeats/{name: .+}/ping sender
@@ -104,6 +105,7 @@ class EndpointRolesTest {
       POST /silences/{id}/expire editor
       POST /silences/{id}/extend editor
       POST /uploaded-config admin
+      POST /v2/change/enqueue viewer
       POST /v2/enqueue viewer
       POST /v2/heartbeats/{name: .+}/ping sender
       POST /{page: graph|query} viewer

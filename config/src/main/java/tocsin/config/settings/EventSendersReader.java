@@ -6,9 +6,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.alert.EventLabels;
+import tocsin.events.EventSender;
 import tocsin.http.HttpConfigReader;
 import tocsin.labels.Labels;
-import tocsin.oncall.EventSender;
 import tocsin.oncall.Token;
 import tocsin.yaml.Fields;
 
@@ -48,7 +49,7 @@ final class EventSendersReader {
     }
     Labels labels =
         OnCallReader.labels(
-            fields, Set.of(EventSender.LABEL, EventSender.DEDUP_KEY), Optional.empty());
+            fields, Set.of(EventLabels.SENDER, EventLabels.DEDUP_KEY), Optional.empty());
     fields.done("an event sender");
     return key.map(found -> new EventSender(name, found, labels, timeout));
   }

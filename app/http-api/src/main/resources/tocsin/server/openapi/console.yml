@@ -451,6 +451,7 @@ paths:
   /alerts/{fingerprint}/resolution:
     post:
       summary: End an alert of an event sender
+      description: The fingerprint `matching` stands for all that the list of alerts shows with the same parameters.
       x-example-status: 404
       requestBody:
         required: true

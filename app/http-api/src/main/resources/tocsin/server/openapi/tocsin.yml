@@ -485,13 +485,23 @@ paths:
   /v2/enqueue:
     post:
       summary: Send an event in the format of PagerDuty's Events API v2
-      description: The `routing_key` of an entry in `event_senders` replaces the login. Repeat the event after status 429 or 5xx.
+      description: The key of an entry in `event_senders`, as `routing_key` or in the header `X-Routing-Key`, replaces the login. Repeat the event after status 429 or 5xx.
       x-role: none
       x-example-status: 400
       requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {routing_key: KEY, event_action: resolve, dedup_key: shop}}}}
       responses:
         "202": {description: Stored, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, dedup_key: {type: string}}}}}}
         default: {description: Not stored, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, errors: {type: array, items: {type: string}}}}}}}
+  /v2/change/enqueue:
+    post:
+      summary: Send a change event in PagerDuty's format
+      description: It needs the same key as an event, and is not stored.
+      x-role: none
+      x-example-status: 400
+      requestBody: {required: true, content: {application/json: {schema: {type: object}, example: {routing_key: KEY, payload: {summary: Deployed the shop}}}}}
+      responses:
+        "202": {description: Accepted, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, dedup_key: {type: string}}}}}}
+        default: {description: Refused, content: {application/json: {schema: {type: object, properties: {status: {type: string}, message: {type: string}, errors: {type: array, items: {type: string}}}}}}}
   /api/tocsin/v1/events:
     post:
       summary: Send the webhook of Alertmanager or Grafana
@@ -508,6 +518,15 @@ paths:
       x-example-status: 404
       responses:
         "200": {description: OK, content: {application/json: {schema: {type: object, required: [name], properties: {name: {type: string}}}}}}
+        default: {$ref: "#/components/responses/TocsinError"}
+  /api/tocsin/v1/events/resolve:
+    post:
+      summary: End all alerts of event senders that match
+      x-example-status: 404
+      parameters:
+        - {name: filter, in: query, required: true, description: Label matchers that must all match, schema: {type: array, items: {type: string}}, example: [event_sender=retired]}
+      responses:
+        "200": {description: OK, content: {application/json: {schema: {type: object, required: [alerts], properties: {alerts: {type: integer}}}}}}
         default: {$ref: "#/components/responses/TocsinError"}
   /api/tocsin/v1/inbox:
     post:

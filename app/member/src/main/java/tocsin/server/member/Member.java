@@ -262,6 +262,7 @@ public final class Member {
 
   private void load(Configuration configuration) {
     if (running) {
+      pipeline.useEventSenders(configuration);
       sources.reloaded(config.teamLabel());
       evaluated = sources.expand(configuration);
       rules.use(configuration, evaluated);

@@ -8,7 +8,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
+import tocsin.alerts.AlertMerge;
+import tocsin.alerts.AlertSchema;
+import tocsin.labels.Labels;
 import tocsin.mesh.Mesh;
 import tocsin.server.cli.export.Exporter;
 import tocsin.server.configs.DocumentKey;
@@ -31,6 +37,26 @@ public final class DirectoryExporter implements Exporter {
     warnings.addAll(new RollbackWarnings(data).read());
     warnings.addAll(uploadedConfiguration(data));
     return new Summary(written.silences(), written.notifications(), warnings);
+  }
+
+  @Override
+  public List<Alert> openEvents(Path data) throws IOException {
+    var schema = new AlertSchema(Duration.ZERO);
+    Path log = data.resolve("state").resolve(schema.name());
+    var newest = new TreeMap<Labels, Alert>();
+    if (Files.exists(log)) {
+      var _ =
+          Mesh.read(
+              log,
+              schema,
+              (_, alert) -> {
+                if (EventLabels.isEvent(alert.labels())) {
+                  newest.merge(
+                      alert.labels(), alert, (a, b) -> AlertMerge.of(List.of(a, b), Instant.now()));
+                }
+              });
+    }
+    return newest.values().stream().filter(alert -> !alert.isResolved(Instant.now())).toList();
   }
 
   /// Names the documents of the configuration API, which exist in no file. They may hold secrets,

@@ -9,11 +9,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Note;
 import tocsin.incident.TakenGroups;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.outbox.IntegrationId;
 import tocsin.pipeline.AlertPipeline;
@@ -134,6 +137,20 @@ public final class PipelineAckService implements AckService {
         .stream()
         .filter(note -> note.isVisibleTo(scope))
         .toList();
+  }
+
+  @Override
+  public List<Alert> resolve(Predicate<Labels> selected, String by) throws InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    List<Fingerprint> ids =
+        LoopCalls.await(part.loop().ask(part.pipeline().views()::all)).stream()
+            .filter(alert -> EventLabels.isEvent(alert.labels()) && selected.test(alert.labels()))
+            .map(Alert::fingerprint)
+            .toList();
+    return order(pipeline -> {
+      List<Alert> firing = pipeline.responders().firing(ids, scope);
+      return pipeline.events().resolveByHand(firing, by).thenApply(_ -> firing);
+    });
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.alerts.AlertSchema;
 import tocsin.dispatch.GroupSchema;
 import tocsin.durable.NewerFormatException;
+import tocsin.events.EventSchema;
 import tocsin.history.DiskHistory;
 import tocsin.incident.AckSchema;
 import tocsin.incident.IncidentSchema;
@@ -82,6 +83,7 @@ public final class DataFormat {
             new SenderStatusSchema(),
             new ElectionSchema(),
             new EndedSessionSchema(),
+            new EventSchema(),
             new SubmissionSchema(),
             new GroupSchema(),
             new HistorySchema(),

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import tocsin.events.EventSender;
 import tocsin.files.LastValidFiles;
 import tocsin.labels.Quoting;
 import tocsin.oncall.ReceiverGraph;
@@ -44,6 +45,14 @@ public record RollbackWarnings(Path data) {
       warnings.add(
           "These heartbeats end, and nothing will notice a missing ping: "
               + String.join(", ", heartbeats));
+    }
+    List<String> senders =
+        loaded.settings().eventSenders().stream().map(EventSender::name).sorted().toList();
+    if (!senders.isEmpty()) {
+      warnings.add(
+          "Alertmanager accepts no events, so these event senders will page nobody, and their open"
+              + " alerts will not be resolved: "
+              + String.join(", ", senders));
     }
     List<String> keys = loaded.routing().ownKeys();
     if (!keys.isEmpty()) {

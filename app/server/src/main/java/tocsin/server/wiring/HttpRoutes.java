@@ -53,7 +53,6 @@ import tocsin.server.api.configs.RuleGroupsResource;
 import tocsin.server.api.configs.TenantRulesResource;
 import tocsin.server.api.configs.VersionsResource;
 import tocsin.server.api.events.EnqueueResource;
-import tocsin.server.api.events.EventAlerts;
 import tocsin.server.api.events.EventSenders;
 import tocsin.server.api.events.EventsResource;
 import tocsin.server.api.prometheus.AdminResource;
@@ -334,10 +333,6 @@ record HttpRoutes(
         size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes());
   }
 
-  private EventAlerts eventAlerts() {
-    return new EventAlerts(alerting(), acks(), alertBounds());
-  }
-
   private List<Object> alertmanagerApi(String externalUrl) {
     Alerting alerting = alerting();
     ExplainService explain = explainService();
@@ -367,9 +362,14 @@ record HttpRoutes(
     var heartbeats = new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
     pages.add(heartbeats);
     var senders =
-        new EventSenders(() -> member.config().settings().eventSenders(), member.mesh()::isSettled);
-    pages.add(new EnqueueResource(senders, eventAlerts()));
-    pages.add(new EventsResource(senders, eventAlerts(), parser::accepts));
+        new EventSenders(
+            () -> member.config().settings().eventSenders(),
+            member.mesh()::isSettled,
+            member.pipeline().pipeline().events(),
+            member.pipeline().loop(),
+            alertBounds());
+    pages.add(new EnqueueResource(senders));
+    pages.add(new EventsResource(senders, acks(), parser));
     pages.add(new SourcesResource(member.sources()::report));
     pages.add(new ProblemsResource(problems()));
     pages.add(new OpsgeniePingResource(heartbeats));
@@ -502,8 +502,7 @@ record HttpRoutes(
         member.teams(),
         this::teamNames,
         problems(),
-        console.submissions(),
-        eventAlerts());
+        console.submissions());
   }
 
   /// A sentence for each member that is missing.

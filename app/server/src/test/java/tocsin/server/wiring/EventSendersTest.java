@@ -3,20 +3,26 @@ package tocsin.server.wiring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tocsin.server.cli.Cli;
+import tocsin.server.cli.command.Streams;
 import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 import tocsin.testkit.Await;
@@ -30,6 +36,7 @@ final class EventSendersTest {
   private final HttpClient client = HttpClient.newHttpClient();
   private Installation site;
   private Endpoint member;
+  private Path data;
 
   @BeforeEach
   void start(@TempDir Path root) throws Exception {
@@ -38,6 +45,7 @@ final class EventSendersTest {
             root.resolve("own.yml"),
             "event_senders: {uptime: {routing_key: '" + KEY + "', labels: {team: shop}}}");
     site = new Installation(root);
+    data = root.resolve("data");
     member = site.tocsin("data", "--tocsin.config=" + settings);
   }
 
@@ -67,6 +75,13 @@ final class EventSendersTest {
         "none");
   }
 
+  private static String output(String... arguments) {
+    var text = new ByteArrayOutputStream();
+    var out = new PrintStream(text, true, StandardCharsets.UTF_8);
+    Cli.runIsolated(new Streams(InputStream.nullInputStream(), out, out), arguments);
+    return text.toString(StandardCharsets.UTF_8);
+  }
+
   @Test
   void aKeyNamesOneAlertWhichOnlyAWorseSeverityReplaces() throws Exception {
     assertThat(enqueue("trigger", "shop", "error", "slow").statusCode()).isEqualTo(202);
@@ -91,7 +106,6 @@ final class EventSendersTest {
   @Test
   void anInvalidEventNamesItsFieldAndNotItsKey() throws Exception {
     assertThat(enqueue("trigger", "a", "bad", "x").body()).contains("'payload.severity' must be");
-    assertThat(enqueue("trigger", "a", "info", "").body()).contains("'payload.summary' is missing");
     assertThat(enqueue("resolve", "", "", "").body()).contains("'dedup_key' is missing");
     assertThat(enqueue("trigger", "k".repeat(256), "info", "x").statusCode()).isEqualTo(400);
     assertThat(post("/v2/enqueue", "{'routing_key': " + KEY, "none").body())
@@ -101,6 +115,104 @@ final class EventSendersTest {
         .contains("'routing_key' is not the key");
     assertThat(member.json(ALERTS)).isEmpty();
     assertThat(member.get("/status")).contains("event_senders").doesNotContain(KEY);
+  }
+
+  @Test
+  void aTriggerNeedsOnlyItsKeyWhichMayBeInAHeader() throws Exception {
+    HttpResponse<String> response =
+        client.send(
+            HttpRequest.newBuilder(URI.create(member.url() + "/v2/enqueue"))
+                .header("X-Routing-Key", KEY)
+                .POST(
+                    HttpRequest.BodyPublishers.ofString(
+                        "{\"event_action\": \"trigger\", \"dedup_key\": \"backup\"}"))
+                .build(),
+            HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).isEqualTo(202);
+    String change = "{'routing_key': '%s', 'payload': {'summary': 'Deployed'}}";
+    assertThat(post("/v2/change/enqueue", change.formatted(KEY), "").statusCode()).isEqualTo(202);
+    assertThat(post("/v2/change/enqueue", change.formatted("no"), "").statusCode()).isEqualTo(400);
+
+    JsonNode alerts = member.json(ALERTS);
+    assertThat(alerts.findValuesAsText("severity")).containsExactly("critical");
+    assertThat(alerts.findValuesAsText("summary")).containsExactly("uptime reports backup");
+  }
+
+  @Test
+  void aTriggerThatIsRefusedIsListedAndExplained() throws Throwable {
+    String url = "--alertmanager.url=" + member.url();
+    post("/v2/enqueue", "{'routing_key': 'wrong', 'payload': {'summary': 'a 'quote''}}", "");
+    enqueue("resolve", "", "", "");
+    assertThat(output("explain", "event_sender=uptime", url)).doesNotContain("invalid");
+
+    post("/v2/enqueue", "{'routing_key': '" + KEY + "', 'payload': {'summary': 'a 'quote''}}", "");
+    Await.eventually(() -> {
+      assertThat(member.get("/api/tocsin/v1/problems"))
+          .contains("the sender uptime was refused: the body is not a JSON object")
+          .doesNotContain(KEY);
+      assertThat(output("explain", "event_sender=uptime", url)).contains("not a JSON object");
+    });
+  }
+
+  @Test
+  void aWebhookKeepsItsValidAlertsAndWhatGrafanaAdds() throws Exception {
+    String message =
+        """
+        {'alerts': [{'status': 'firing', 'labels': {}},
+          {'status': 'firing', 'labels': {'alertname': 'Slow'}, 'values': {'B': 2.5},
+           'startsAt': 'soon', 'panelURL': 'https://grafana.example/d/1', 'dashboardURL': ''}]}
+        """;
+    assertThat(post("/api/tocsin/v1/events", message, KEY).body()).contains("'alerts[0].labels'");
+
+    JsonNode annotations = member.json(ALERTS).findPath("annotations");
+    assertThat(annotations.fieldNames())
+        .toIterable()
+        .containsExactlyInAnyOrder("description", "panelURL", "values");
+    assertThat(annotations.path("values").asText()).isEqualTo("B: 2.5");
+  }
+
+  @Test
+  void matchersEndOnlyTheAlertsOfEventSenders() throws Exception {
+    for (String key : List.of("a", "b", "")) {
+      enqueue("trigger", key, "info", "x");
+      enqueue("trigger", key + key, "error", "x");
+    }
+    enqueue("trigger", "kept", "critical", "x");
+    assertThat(
+            Cli.runSilently(
+                "alert", "add", "Posted", "severity=info", "--alertmanager.url=" + member.url()))
+        .isZero();
+    assertThat(Cli.runSilently("resolve", "severity=info", "--alertmanager.url=" + member.url()))
+        .isZero();
+    String list = "?filter=severity%3Derror";
+    assertThat(member.get("/alerts" + list)).contains("Resolve 3 events", "matching/resolution");
+    HttpRequest form =
+        HttpRequest.newBuilder(URI.create(member.url() + "/alerts/matching/resolution" + list))
+            .header("Origin", member.url())
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(HttpRequest.BodyPublishers.noBody())
+            .build();
+    assertThat(client.send(form, HttpResponse.BodyHandlers.ofString()).statusCode()).isEqualTo(303);
+
+    assertThat(member.json(ALERTS).findValuesAsText("severity"))
+        .containsExactlyInAnyOrder("info", "critical");
+    assertThat(post("/api/tocsin/v1/events/resolve", "", "").statusCode()).isEqualTo(400);
+    assertThat(Cli.runSilently("resolve", "Posted", "--alertmanager.url=" + member.url())).isOne();
+  }
+
+  @Test
+  void aRestoreNamesTheOpenEventsAndAnExportWarnsOfTheirSenders(@TempDir Path folder)
+      throws Exception {
+    enqueue("trigger", "shop", "critical", "The shop is down");
+    enqueue("trigger", "blog", "critical", "The blog is down");
+    enqueue("resolve", "blog", "", "");
+    String archive = folder.resolve("backup.zip").toString();
+    assertThat(Cli.runSilently("backup", archive, "--alertmanager.url=" + member.url())).isZero();
+
+    assertThat(output("restore", archive, "--storage.path=" + folder.resolve("restored")))
+        .contains("open in the backup: 1", "The shop is down");
+    assertThat(output("export", folder.toString(), "--live", "--storage.path=" + data))
+        .containsPattern("Warning: Alertmanager accepts no events.*: uptime");
   }
 
   @Test
@@ -138,14 +250,14 @@ final class EventSendersTest {
           .doesNotContain("resolved", "grouped", "claimed");
       assertThat(rows.path(0).path("alerts").asText()).endsWith("and 37 more");
     });
-    assertThat(member.get("/timeline" + search)).contains("| fired | uptime =1+1");
+    assertThat(member.get("/timeline" + search)).contains("| fired | uptime =1+1: x");
     assertThat(
             member
                 .get("/api/tocsin/v1/history/export" + search + "&format=csv&event=received")
                 .lines()
                 .skip(1))
         .hasSize(41)
-        .allMatch(row -> row.contains(",\"'=1+1\","));
+        .allMatch(row -> row.contains(",\"'=1+1: x\","));
     assertThat(member.json("/api/tocsin/v1/history?event=delivered").findValues("firing"))
         .isNotEmpty();
   }

@@ -15,7 +15,7 @@ import tocsin.labels.Fingerprint;
 /// An event as it is shown, or a run of equal ones.
 ///
 /// @param alert the one of its alerts that `alertName` and `instance` describe
-/// @param place the labels that set that alert apart
+/// @param place what sets that alert apart: its labels, and its summary if its name says nothing
 /// @param status how a delivery reported its alerts, such as `firing`; otherwise empty
 /// @param summary the event's detail, with names in place of identifiers
 /// @param count the length of the run that `event` starts

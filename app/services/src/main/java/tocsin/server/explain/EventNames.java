@@ -2,16 +2,20 @@ package tocsin.server.explain;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import tocsin.alert.EventLabels;
 import tocsin.alert.Places;
 import tocsin.history.DeliveryStats;
 import tocsin.history.Event;
@@ -34,6 +38,7 @@ final class EventNames {
 
   private final EventStore history;
   private final Map<Fingerprint, Labels> labels = new HashMap<>();
+  private final Map<Fingerprint, NavigableMap<Instant, String>> titles = new HashMap<>();
   private final Map<String, String> silences = new HashMap<>();
 
   /// @param subject the alert to name for each event
@@ -64,6 +69,41 @@ final class EventNames {
     alerts.removeAll(labels.keySet());
     history.labels(alerts, before, this::remember);
     findSilences(silenceIds, before);
+    findTitles(events, before);
+  }
+
+  /// The start of an alert whose name says nothing has its title. Each incident has its own.
+  private void findTitles(List<Event> events, Instant before) {
+    Set<Fingerprint> missing = new HashSet<>(labels.keySet());
+    missing.removeIf(alert -> !EventLabels.hasGenericName(labels(alert)));
+    if (missing.isEmpty()) {
+      return;
+    }
+    Instant first = events.stream().map(Event::at).min(Comparator.naturalOrder()).orElse(before);
+    Iterator<StoredEvent> starts =
+        history
+            .newest(
+                EventQuery.ALL.before(before).alerts(missing).kinds(Event.Kind.RECEIVED::equals))
+            .iterator();
+    while (!missing.isEmpty() && starts.hasNext()) {
+      Event start = starts.next().event();
+      Fingerprint alert = start.labels().fingerprint();
+      if (start.description() instanceof Detail.Quote(String title)) {
+        titles.computeIfAbsent(alert, _ -> new TreeMap<>()).put(start.at(), title);
+      }
+      if (!start.at().isAfter(first)) {
+        missing.remove(alert);
+      }
+    }
+  }
+
+  /// What sets an alert apart from others of its name.
+  private String place(Fingerprint alert, Instant at) {
+    Map.Entry<Instant, String> title =
+        titles.getOrDefault(alert, Collections.emptyNavigableMap()).floorEntry(at);
+    String what = title == null ? labels(alert).get(EventLabels.DEDUP_KEY) : title.getValue();
+    String where = Places.of(labels(alert));
+    return what.isEmpty() || where.isEmpty() ? where + what : where + ": " + what;
   }
 
   private void remember(Labels alert) {
@@ -99,6 +139,9 @@ final class EventNames {
     if (event.kind() == Event.Kind.FAILED) {
       return DeliveryStats.Failure.of(event).cause();
     }
+    if (event.kind() == Event.Kind.RECEIVED && event.description() instanceof Detail.Quote) {
+      return ""; // the line's place has that title
+    }
     // The event's text may go on with a count of the alerts that it does not list.
     return inhibitor(event)
         .map(source -> "by " + name(source))
@@ -132,7 +175,7 @@ final class EventNames {
     }
     return resolved.stream()
         .limit(MAX_NAMED)
-        .map(alert -> (name(alert) + " " + Places.of(labels(alert))).strip())
+        .map(alert -> (name(alert) + " " + place(alert, event.at())).strip())
         .collect(
             Collectors.joining(
                 ", ",
@@ -151,7 +194,7 @@ final class EventNames {
         subject,
         subject.map(this::name).orElse(""),
         subject.map(this::labels).orElse(Labels.EMPTY).get("instance"),
-        Places.of(subject.map(this::labels).orElse(Labels.EMPTY)),
+        subject.map(alert -> place(alert, event.at())).orElse(""),
         status(event),
         describe(event),
         1,

@@ -10,7 +10,6 @@ import tocsin.labels.Matcher;
 import tocsin.routing.Route;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.ClusterStatus;
-import tocsin.server.api.events.EventAlerts;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.OutboxService;
@@ -106,8 +105,7 @@ public final class UserInterface {
       TeamStatus teams,
       Supplier<Optional<TeamPicker.Teams>> teamNames,
       ProblemService problems,
-      Submissions submissions,
-      EventAlerts events) {}
+      Submissions submissions) {}
 
   /// Creates the pages, with that of shadow mode for rules.
   public static List<Object> pages(Ports ports, Optional<RuleShadow> shadowRules) {
@@ -156,7 +154,7 @@ public final class UserInterface {
         new AlertsPage(finder, render),
         new AlertPage(snapshots, alertRules, render),
         new CompletionsResource(snapshots),
-        new ResolvePage(ports.events(), snapshots, render),
+        new ResolvePage(ports.acks(), finder, snapshots, render),
         new ActionPage(
             new MessageActions(ports.alerting(), ports.acks(), ports.routes()), snapshots, render),
         new AcksPage(ports.acks(), finder, render),

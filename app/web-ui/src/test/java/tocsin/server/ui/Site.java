@@ -23,10 +23,8 @@ import tocsin.problem.ListedProblem;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
-import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
-import tocsin.server.api.events.EventAlerts;
 import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.SilenceService;
@@ -127,8 +125,7 @@ public final class Site implements AutoCloseable {
                 new NoTeams(),
                 Optional::empty,
                 new VisibleProblems(() -> problems, this::retire, null),
-                loop.ask(() -> new Submissions(new HomeReplication("a"), loop)).join(),
-                new EventAlerts(alerting, acks, AlertBounds.NONE)),
+                loop.ask(() -> new Submissions(new HomeReplication("a"), loop)).join()),
             Optional.empty()));
     server = serving(pages);
   }

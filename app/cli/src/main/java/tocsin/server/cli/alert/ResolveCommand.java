@@ -1,23 +1,29 @@
 package tocsin.server.cli.alert;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.QueryString;
 import tocsin.server.cli.command.TocsinApi;
+import tocsin.server.responses.CountResponse;
 import tocsin.server.responses.NameResponse;
 
-/// `resolve`: ends the alert of a sender that will not end it.
-@Command(name = "resolve", description = "End an alert of an event sender.")
+/// `resolve`: ends the alerts of a sender that will not end them.
+@Command(name = "resolve", description = "End alerts of event senders.")
 public final class ResolveCommand implements Callable<Integer> {
+  /// A flood has tens of thousands of alerts.
+  private static final Duration EXTRA_TIMEOUT = Duration.ofMinutes(2);
+
   private final Globals globals;
 
-  @Parameters(
-      paramLabel = "FINGERPRINT",
-      description = "As the alert's page and `tocsin alert query -o json` show it.")
-  private String fingerprint = "";
+  @Parameters(arity = "1..*", description = "A fingerprint, or matchers; all must match.")
+  private List<String> alerts = List.of();
 
   public ResolveCommand(Globals globals) {
     this.globals = globals;
@@ -25,15 +31,22 @@ public final class ResolveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    JsonNode alert = globals.own().post("/events/" + QueryString.encode(fingerprint) + "/resolve");
+    List<Map.Entry<String, String>> selection = AlertSelection.parameters(alerts, globals);
+    boolean isOne = selection.getFirst().getKey().equals("fingerprint");
+    String path =
+        isOne
+            ? "/events/" + alerts.getFirst().toLowerCase(Locale.ROOT) + "/resolve"
+            : "/events/resolve" + QueryString.of(selection);
+    JsonNode ended = globals.own().postSlow(path, EXTRA_TIMEOUT);
     if (globals.wantsJson()) {
-      globals.format().json(alert);
-    } else {
-      globals
-          .streams()
-          .out()
-          .print("Resolved: " + TocsinApi.read(alert, NameResponse.class).name() + "\n");
+      globals.format().json(ended);
+      return 0;
     }
+    String text =
+        isOne
+            ? "Resolved: " + TocsinApi.read(ended, NameResponse.class).name()
+            : "Resolved alerts: " + TocsinApi.read(ended, CountResponse.class).alerts();
+    globals.streams().out().print(text + "\n");
     return 0;
   }
 }

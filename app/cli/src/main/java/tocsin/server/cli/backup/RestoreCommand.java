@@ -7,16 +7,23 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.files.FileErrors;
 import tocsin.files.PrivateFiles;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.Globals;
+import tocsin.server.cli.export.Exporter;
+import tocsin.server.cli.output.Table;
 import tocsin.server.configs.HistorySchema;
 import tocsin.server.files.DataPrivacy;
 import tocsin.server.files.RestoreMarker;
@@ -26,6 +33,7 @@ import tocsin.storage.block.BlockFolders;
 @Command(name = "restore", description = "Restore an archive into an empty data directory.")
 public final class RestoreCommand implements Callable<Integer> {
   private static final List<String> DIRECTORIES = List.of("state", "history", "samples");
+  private static final int MAX_EVENTS = 100;
 
   private final Globals globals;
 
@@ -55,10 +63,37 @@ public final class RestoreCommand implements Callable<Integer> {
           .missing()
           .forEach(
               what -> globals.streams().err().print("Warning: the archive lacks " + what + "\n"));
+      if (!dryRun) {
+        nameOpenEvents();
+      }
       return dryRun && !manifest.missing().isEmpty() ? 1 : 0;
     } catch (IOException e) {
       throw new CommandException("cannot restore " + file + ": " + FileErrors.describe(e));
     }
+  }
+
+  /// A sender does not repeat a resolution that came after the backup.
+  private void nameOpenEvents() throws IOException {
+    Optional<Exporter> reader = ServiceLoader.load(Exporter.class).findFirst();
+    List<Alert> open = reader.isEmpty() ? List.of() : reader.get().openEvents(directory);
+    if (open.isEmpty()) {
+      return;
+    }
+    globals
+        .streams()
+        .out()
+        .print(
+            "Events that were open in the backup: %d. End those that are over with tocsin resolve.\n"
+                .formatted(open.size()));
+    var table = new Table("Fingerprint", "Sender", "Started", "Alert");
+    for (Alert alert : open.subList(0, Math.min(open.size(), MAX_EVENTS))) {
+      table.values(
+          alert.fingerprint(),
+          alert.labels().get(EventLabels.SENDER),
+          alert.startsAt().truncatedTo(ChronoUnit.SECONDS),
+          alert.title());
+    }
+    table.print(globals.streams().out());
   }
 
   private Manifest restore() throws IOException {

@@ -1,15 +1,15 @@
 package tocsin.server.api.events;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.CharConversionException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -21,8 +21,7 @@ import tocsin.server.responses.ApiJson;
 ///
 /// @param prefix such as `payload.`
 record EventJson(JsonNode node, String prefix) {
-  static EventJson read(InputStream body, int maxBytes) throws IOException {
-    byte[] bytes = body.readNBytes(maxBytes + 1);
+  static EventJson parse(byte[] bytes, int maxBytes) {
     if (bytes.length > maxBytes) {
       throw new IllegalArgumentException("the body has more than " + maxBytes + " bytes");
     }
@@ -32,7 +31,7 @@ record EventJson(JsonNode node, String prefix) {
       if (top.isObject()) {
         return new EventJson(top, "");
       }
-    } catch (JacksonException | CharConversionException _) {
+    } catch (IOException _) {
       // Reported below.
     }
     throw new IllegalArgumentException("the body is not a JSON object");
@@ -49,6 +48,20 @@ record EventJson(JsonNode node, String prefix) {
       throw invalid(field, "must be a string");
     }
     return wellFormed(value.asText(""));
+  }
+
+  String textOr(String field, String ifBlank) {
+    return text(field).isBlank() ? ifBlank : text(field);
+  }
+
+  /// Empty unless the field has a time. Senders write the year 1 for none.
+  Optional<Instant> time(String field) {
+    try {
+      return Optional.of(Instant.parse(node.path(field).asText("")))
+          .filter(Instant.EPOCH::isBefore);
+    } catch (DateTimeParseException _) {
+      return Optional.empty();
+    }
   }
 
   String required(String field) {

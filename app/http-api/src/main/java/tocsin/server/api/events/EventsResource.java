@@ -5,41 +5,50 @@ import jakarta.ws.rs.HeaderParam;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.PathParam;
+import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.function.Predicate;
-import tocsin.alert.AlertPool.Description;
+import java.util.List;
+import java.util.Map;
+import tocsin.alert.Alert;
 import tocsin.config.web.Role;
+import tocsin.events.EventSender;
+import tocsin.events.WebhookMessage;
+import tocsin.events.WebhookMessage.Cause;
+import tocsin.events.WebhookMessage.Item;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.oncall.EventSender;
+import tocsin.labels.Matcher;
+import tocsin.labels.MatcherParser;
+import tocsin.server.api.tocsin.AckService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.responses.CountResponse;
 import tocsin.server.responses.NameResponse;
 
-/// `/api/tocsin/v1/events`: the webhook of Alertmanager and Grafana, and the end of such an alert
-/// by a person.
+/// `/api/tocsin/v1/events`: the webhook of Alertmanager and Grafana, and the end of the alerts of
+/// event senders by a person.
 @Path("/api/tocsin/v1/events")
 @Scoped(Scoping.CONFINED)
 public final class EventsResource {
   private static final int MAX_BYTES = 10 << 20;
 
-  private final EventSenders senders;
-  private final EventAlerts alerts;
-  private final Predicate<String> names;
+  /// The fields that Grafana adds to an alert, and that become annotations.
+  private static final List<String> GRAFANA = List.of("values", "dashboardURL", "panelURL");
 
-  /// Serves the events of these senders.
-  ///
-  /// @param names tests whether a label or annotation may have a name
-  public EventsResource(EventSenders senders, EventAlerts alerts, Predicate<String> names) {
+  private final EventSenders senders;
+  private final AckService acks;
+  private final MatcherParser parser;
+
+  public EventsResource(EventSenders senders, AckService acks, MatcherParser parser) {
     this.senders = senders;
-    this.alerts = alerts;
-    this.names = names;
+    this.acks = acks;
+    this.parser = parser;
   }
 
   /// The sender's key, as a bearer token, takes the place of a login.
@@ -55,35 +64,86 @@ public final class EventsResource {
               .orElseThrow(() ->
                   JsonAnswer.refused(
                       401, "the bearer token is not the key of an entry in event_senders"));
-      EventJson message = EventJson.read(body, MAX_BYTES);
-      if (!message.node().hasNonNull("alerts")) {
-        throw message.invalid("alerts", "is missing");
-      }
-      var firing = new ArrayList<Description>();
-      var resolved = new ArrayList<Labels>();
-      for (EventJson alert : message.list("alerts")) {
-        Labels labels = Labels.of(alert.object("labels").texts(names));
-        if (labels.isEmpty()) {
-          throw alert.invalid("labels", "is missing or empty");
-        }
-        if (alert.oneOf("status", "firing", "resolved").equals("resolved")) {
-          senders.requireAlertsOfPeers();
-          resolved.add(labels);
-        } else {
-          firing.add(
-              new Description(
-                  labels,
-                  Labels.of(alert.object("annotations").texts(names)),
-                  alert.text("generatorURL")));
-        }
-      }
-      alerts.report(sender, firing, resolved);
+      apply(sender, body.readNBytes(MAX_BYTES + 1));
       return JsonAnswer.of(202, new NameResponse(sender.name()));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     } catch (EventRefusal e) {
       throw JsonAnswer.refused(e.status, String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Applies the valid alerts of a message, and then throws the first error.
+  private void apply(EventSender sender, byte[] body) throws InterruptedException {
+    var errors = new ArrayList<IllegalArgumentException>();
+    WebhookMessage message;
+    try {
+      message = read(sender, EventJson.parse(body, MAX_BYTES), errors);
+    } catch (IllegalArgumentException e) {
+      senders.refused(sender, Labels.EMPTY, e);
+      throw e;
+    }
+    if (!message.resolved().isEmpty()) {
+      senders.requireAlertsOfPeers();
+    }
+    senders.admit(events -> events.report(sender, message));
+    if (!errors.isEmpty()) {
+      throw errors.getFirst();
+    }
+  }
+
+  private WebhookMessage read(
+      EventSender sender, EventJson message, List<IllegalArgumentException> errors) {
+    if (!message.node().hasNonNull("alerts")) {
+      throw message.invalid("alerts", "is missing");
+    }
+    var firing = new ArrayList<Item>();
+    var resolved = new ArrayList<Item>();
+    for (EventJson alert : message.list("alerts")) {
+      boolean isResolved = alert.node().path("status").asText().equalsIgnoreCase("resolved");
+      Labels labels = Labels.EMPTY;
+      try {
+        labels = Labels.of(alert.object("labels").texts(parser::accepts));
+        (isResolved ? resolved : firing).add(item(sender, alert, labels));
+      } catch (IllegalArgumentException e) {
+        errors.add(e);
+        if (!isResolved) {
+          senders.refused(sender, labels, e);
+        }
+      }
+    }
+    return new WebhookMessage(
+        message.printed("groupKey"),
+        message.printed("status").equals("resolved"),
+        cause(message),
+        firing,
+        resolved);
+  }
+
+  private Item item(EventSender sender, EventJson alert, Labels labels) {
+    if (labels.isEmpty()) {
+      throw alert.invalid("labels", "is missing or empty");
+    }
+    var _ = alert.oneOf("status", "firing", "resolved");
+    Map<String, String> annotations = alert.object("annotations").texts(parser::accepts);
+    GRAFANA.forEach(field -> annotations.putIfAbsent(field, alert.printed(field)));
+    return new Item(
+        labels,
+        senders.alertOf(sender, labels, Labels.of(annotations), alert.text("generatorURL")),
+        alert.time("startsAt"),
+        alert.time("endsAt"));
+  }
+
+  /// An alert that `max_alerts` has left out is not repeated, though it fires.
+  private static Cause cause(EventJson message) {
+    if (message.node().path("truncatedAlerts").asInt() > 0) {
+      return Cause.CHANGE;
+    }
+    return switch (message.printed("notification_reason")) {
+      case "" -> Cause.UNKNOWN;
+      case "repeat interval elapsed" -> Cause.REPEAT;
+      default -> Cause.CHANGE;
+    };
   }
 
   @POST
@@ -93,11 +153,35 @@ public final class EventsResource {
     if (!fingerprint.matches("[0-9a-f]{16}")) {
       throw JsonAnswer.refused(400, "expected a fingerprint of 16 hexadecimal digits");
     }
-    return alerts
-        .resolveByHand(Fingerprint.parse(fingerprint), Caller.current().name())
-        .map(alert -> JsonAnswer.of(new NameResponse(alert.name())))
-        .orElseThrow(() ->
-            JsonAnswer.refused(
-                404, "no alert of an event sender is firing with the fingerprint " + fingerprint));
+    Fingerprint id = Fingerprint.parse(fingerprint);
+    List<Alert> ended =
+        acks.resolve(alert -> alert.fingerprint().equals(id), Caller.current().name());
+    if (ended.isEmpty()) {
+      throw JsonAnswer.refused(
+          404, "no alert of an event sender is firing with the fingerprint " + fingerprint);
+    }
+    return JsonAnswer.of(new NameResponse(ended.getFirst().name()));
+  }
+
+  /// Ends all alerts of event senders that match.
+  @POST
+  @Path("resolve")
+  public Response resolveMatching(@QueryParam("filter") List<String> filter)
+      throws InterruptedException {
+    List<Matcher> matchers;
+    try {
+      matchers = filter.stream().map(parser::one).toList();
+    } catch (IllegalArgumentException e) {
+      throw JsonAnswer.refused(400, "filter: " + e.getMessage());
+    }
+    if (matchers.isEmpty()) {
+      throw JsonAnswer.refused(400, "filter: expected a matcher, such as event_sender=\"uptime\"");
+    }
+    List<Alert> ended =
+        acks.resolve(alert -> Matcher.all(matchers, alert), Caller.current().name());
+    if (ended.isEmpty()) {
+      throw JsonAnswer.refused(404, "no firing alert of an event sender matches");
+    }
+    return JsonAnswer.of(new CountResponse(ended.size()));
   }
 }

@@ -3,12 +3,14 @@ package tocsin.server.api.tocsin;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 
-/// Acknowledgements and notes, as the API and pages use them. Methods block.
+/// What responders do to alerts, as the API and pages use them. Methods block.
 public interface AckService {
   /// The most characters of a name, a comment or a note.
   int MAX_TEXT = 4_096;
@@ -47,6 +49,10 @@ public interface AckService {
 
   /// The notes on firing alerts, oldest first.
   List<Note> notes() throws InterruptedException;
+
+  /// Ends the firing alerts of event senders that pass a test, waits until that is durable, and
+  /// returns them.
+  List<Alert> resolve(Predicate<Labels> selected, String by) throws InterruptedException;
 
   /// Removes an acknowledgement, and returns whether there was one.
   boolean unacknowledge(Fingerprint alert, String by) throws InterruptedException;

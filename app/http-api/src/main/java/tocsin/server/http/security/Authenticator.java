@@ -22,7 +22,7 @@ final class Authenticator {
 
   /// These routes verify the key of an event sender themselves.
   private static final Set<String> EVENT_ROUTES =
-      Set.of("POST /v2/enqueue", "POST /api/tocsin/v1/events");
+      Set.of("POST /v2/enqueue", "POST /v2/change/enqueue", "POST /api/tocsin/v1/events");
 
   /// This route verifies Slack's signature itself.
   private static final String SLACK_ROUTE = "POST /api/tocsin/v1/slack/actions";

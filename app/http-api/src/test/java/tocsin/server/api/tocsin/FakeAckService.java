@@ -4,10 +4,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import tocsin.alert.Alert;
+import tocsin.alert.EventLabels;
 import tocsin.incident.Acknowledgement;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
+import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.FakeAlerting;
 
 /// Acknowledgements that are kept as given, for tests of API and pages.
@@ -71,6 +74,16 @@ public final class FakeAckService implements AckService {
         FakeAlerting.NOW,
         FakeAlerting.NOW.plus(word.length()),
         false);
+  }
+
+  @Override
+  public List<Alert> resolve(Predicate<Labels> selected, String by) {
+    List<Alert> ended =
+        alerting.alerts.stream()
+            .filter(each -> EventLabels.isEvent(each.labels()) && selected.test(each.labels()))
+            .toList();
+    alerting.alerts.removeAll(ended);
+    return ended;
   }
 
   @Override

@@ -19,6 +19,7 @@ import tocsin.server.openapi.Operation;
 import tocsin.server.responses.AckResponse;
 import tocsin.server.responses.ApiJson;
 import tocsin.server.responses.ClusterResponse;
+import tocsin.server.responses.CountResponse;
 import tocsin.server.responses.DiffResponse;
 import tocsin.server.responses.ErrorResponse;
 import tocsin.server.responses.EvaluationsResponse;
@@ -153,6 +154,7 @@ class ResponseSchemasTest {
       case "GET schedules/{name}/open" -> OpenGroupResponse[].class;
       case "GET noise" -> NoiseResponse.class;
       case "GET inbox" -> InboxResponse[].class;
+      case "POST events/resolve" -> CountResponse.class;
       case "GET outbox" -> OutboxEntryResponse[].class;
       case "GET outbox/{id}" -> OutboxEntryResponse.class;
       case "DELETE outbox", "POST outbox/retry", "DELETE outbox/{id}", "POST outbox/{id}/retry" ->

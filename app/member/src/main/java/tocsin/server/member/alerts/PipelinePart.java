@@ -87,8 +87,10 @@ public final class PipelinePart {
             .join();
     onCallHost = pipeline.onCallHost();
     replies = pipeline.replies();
-    loop.executeUnbounded(
-        () -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
+    loop.executeUnbounded(() -> {
+      pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups);
+      pipeline.events().records().awaitPeersWhen(mesh::peersRecordEvents);
+    });
     environment.opened("notifications", () -> leave(mesh, environment));
     outputs.attach(loop, pipeline);
     migration =
@@ -168,6 +170,12 @@ public final class PipelinePart {
             })
         .join();
     config = read;
+  }
+
+  /// Ends the alerts of event senders that a configuration no longer has. Call it only once the
+  /// state of peers has arrived.
+  public void useEventSenders(Configuration next) {
+    loop.executeUnbounded(() -> pipeline.events().use(next.settings().eventSenders()));
   }
 
   private void useTeamLabel(Configuration from) {

@@ -43,6 +43,7 @@ public final class MeshPart {
   private static final String SCOPES = "scopes";
   private static final String TENANT_GROUPS = "tenant-groups";
   private static final String DIRECT_ALERTS = "direct-alerts";
+  private static final String EVENT_RECORDS = "event-records";
   private static final String GROUP_KEYS = "paused-and-source-tenants";
   private static final String LABEL_VARIABLES = "label-variables";
 
@@ -77,6 +78,7 @@ public final class MeshPart {
   private final PeersLacking withoutTenantGroups;
   private final PeersLacking withoutSourceDefaults;
   private final PeersLacking withoutDirectAlerts;
+  private final PeersLacking withoutEventRecords;
   private volatile boolean settled;
   private volatile Duration waitedForPeers = Duration.ZERO;
 
@@ -98,6 +100,7 @@ public final class MeshPart {
     withoutTenantGroups = lacking(TENANT_GROUPS);
     withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
     withoutDirectAlerts = lacking(DIRECT_ALERTS);
+    withoutEventRecords = lacking(EVENT_RECORDS);
     settled = !expectsPeers();
   }
 
@@ -121,6 +124,7 @@ public final class MeshPart {
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
                 DIRECT_ALERTS,
+                EVENT_RECORDS,
                 FILE_DIFFERENCES,
                 FAULT_REPORTS,
                 TRACE_CONTEXT,
@@ -264,6 +268,11 @@ public final class MeshPart {
   /// Whether every live peer sends a page by hand, and a handoff's list, to the receiver it names.
   public boolean peersRouteDirectAlerts() {
     return withoutDirectAlerts.among(peerNames()).isEmpty();
+  }
+
+  /// Whether every live peer has the map `events`.
+  public boolean peersRecordEvents() {
+    return withoutEventRecords.among(peerNames()).isEmpty();
   }
 
   /// Whether as many peers are live as `--cluster.peer` names.

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import tocsin.alert.Alert;
-import tocsin.server.api.events.EventAlerts;
+import tocsin.alert.EventLabels;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
@@ -75,7 +75,7 @@ public final class AlertPage {
             Ago.of(alert.updatedAt(), snapshot.at()),
             Ago.of(alert.endsAt(), snapshot.at()),
             listed.ack().isPresent(),
-            EventAlerts.isEvent(alert.labels()),
+            EventLabels.isEvent(alert.labels()),
             Link.to("silences/new").with("filter", AlertQuery.text(alert.labels())).toString(),
             listed.view().receivers().stream()
                 .distinct()
@@ -84,6 +84,14 @@ public final class AlertPage {
             rules
                 .find(alert)
                 .map(rule -> new Graph(rule.expression(), rule.graphHref(snapshot.at()))));
-    return render.answer(new Page("alert", model.alert().name(), "Alerts", 5, model), uri, headers);
+    return render.answer(
+        new Page(
+            "alert",
+            EventLabels.hasGenericName(alert.labels()) ? alert.title() : model.alert().name(),
+            "Alerts",
+            5,
+            model),
+        uri,
+        headers);
   }
 }

@@ -10,8 +10,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import tocsin.alert.EventLabels;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
@@ -39,11 +41,13 @@ public final class AlertsPage {
     this.render = render;
   }
 
+  /// @param events counts the alerts of event senders, if the list has any
   record Model(
       String problem,
       String summary,
       boolean nothing,
       boolean noneMatch,
+      Optional<String> events,
       Controls controls,
       List<Counter> counters,
       List<Counter> ackCounters,
@@ -94,11 +98,13 @@ public final class AlertsPage {
     var counts = new LabelCounts(alerts);
     Controls controls = controls(query, snapshot, counts);
     long firing = alerts.stream().filter(each -> each.state() == DisplayState.FIRING).count();
+    int events = (int) alerts.stream().filter(each -> EventLabels.isEvent(each.labels())).count();
     return new Model(
         listing.error(),
         firing + " firing of " + Phrases.count(alerts.size(), "alert"),
         snapshot.alerts().isEmpty(),
         alerts.isEmpty(),
+        events == 0 ? Optional.empty() : Optional.of(Phrases.count(events, "event")),
         controls,
         stateCounters(query.hasOtherFilters() ? listing.alerts(query.ackFilter()) : alerts, query),
         ackCounters(query.hasOtherFilters() ? listing.alerts(query.stateFilter()) : alerts, query),

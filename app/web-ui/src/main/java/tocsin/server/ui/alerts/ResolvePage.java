@@ -10,26 +10,30 @@ import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
-import java.util.Optional;
+import java.util.HashSet;
+import java.util.List;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
-import tocsin.server.api.events.EventAlerts;
+import tocsin.server.api.tocsin.AckService;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
 
-/// The form that ends an alert of an event sender.
+/// The form that ends alerts of event senders. The fingerprint `matching` stands for all that the
+/// list shows with the same parameters.
 @Path("/alerts/{fingerprint}/resolution")
 @Scoped(Scoping.CONFINED)
 public final class ResolvePage {
-  private final EventAlerts events;
+  private final AckService acks;
+  private final AlertFinder finder;
   private final Snapshots snapshots;
   private final Rendering render;
 
-  public ResolvePage(EventAlerts events, Snapshots snapshots, Rendering render) {
-    this.events = events;
+  public ResolvePage(AckService acks, AlertFinder finder, Snapshots snapshots, Rendering render) {
+    this.acks = acks;
+    this.finder = finder;
     this.snapshots = snapshots;
     this.render = render;
   }
@@ -42,19 +46,27 @@ public final class ResolvePage {
       @Context UriInfo uri,
       @Context HttpHeaders headers)
       throws InterruptedException {
-    Optional<Fingerprint> id = Snapshot.parseFingerprint(fingerprint);
-    Optional<Alert> ended =
-        id.isEmpty() ? Optional.empty() : events.resolveByHand(id.get(), new Fields(body).author());
+    var ids = new HashSet<Fingerprint>();
+    Snapshot.parseFingerprint(fingerprint).ifPresent(ids::add);
+    if (fingerprint.equals("matching")) {
+      AlertListing listing = finder.find(AlertQuery.of(Fields.of(uri)));
+      if (listing.error().isEmpty()) {
+        listing.alerts().forEach(each -> ids.add(each.alert().fingerprint()));
+      }
+    }
+    List<Alert> ended =
+        acks.resolve(alert -> ids.contains(alert.fingerprint()), new Fields(body).author());
     snapshots.invalidate();
-    return ended
-        .map(alert -> Notice.done(uri, "", "Resolved " + alert.name() + "."))
-        .orElseGet(() ->
-            render.error(
-                404,
-                "Alerts",
-                "Nothing was resolved",
-                "This alert has ended, or is not from an event sender.",
-                uri,
-                headers));
+    if (ended.isEmpty()) {
+      return render.error(
+          404,
+          "Alerts",
+          "Nothing was resolved",
+          "These alerts have ended, or are not from an event sender.",
+          uri,
+          headers);
+    }
+    String what = ended.size() == 1 ? ended.getFirst().title() : ended.size() + " alerts";
+    return Notice.done(uri, "", "Resolved " + what + ".");
   }
 }
