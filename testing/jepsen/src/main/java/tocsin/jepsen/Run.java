@@ -10,6 +10,7 @@ import java.util.Random;
 import tocsin.jepsen.check.ConfigChecker;
 import tocsin.jepsen.check.ConvergenceChecker;
 import tocsin.jepsen.check.DurabilityChecker;
+import tocsin.jepsen.check.EventChecker;
 import tocsin.jepsen.check.MutingChecker;
 import tocsin.jepsen.check.PageChecker;
 import tocsin.jepsen.check.RuleChecker;
@@ -35,6 +36,7 @@ import tocsin.jepsen.workload.AlertWorkload;
 import tocsin.jepsen.workload.ConfigWorkload;
 import tocsin.jepsen.workload.Convergence;
 import tocsin.jepsen.workload.Deliveries;
+import tocsin.jepsen.workload.EventWorkload;
 import tocsin.jepsen.workload.PageWorkload;
 import tocsin.jepsen.workload.QuietWorkload;
 import tocsin.jepsen.workload.SampleWorkload;
@@ -131,12 +133,18 @@ final class Run {
     if (!history.of(ConfigWorkload.NAME).isEmpty()) {
       verdicts.add(ConfigChecker.check(history));
     }
+    if (!history.of(EventWorkload.NAME).isEmpty()) {
+      verdicts.add(EventChecker.check(history));
+    }
     return verdicts;
   }
 
   private Cluster cluster(Site site, WebhookSink sink, RemoteStorage storage) {
     Product product =
-        settings.product().with(Setup.rules(folder, storage)).with(List.of(Product.PEER_TIMEOUT));
+        settings
+            .product()
+            .with(Setup.rules(folder, storage, settings.product().storesConfiguration()))
+            .with(List.of(Product.PEER_TIMEOUT));
     if (product.storesConfiguration()) {
       product = product.with(List.of(ConfigWorkload.FLAG));
     }
@@ -168,6 +176,7 @@ final class Run {
     }
     if (settings.product().storesConfiguration()) {
       workloads.add(new ConfigWorkload(cluster, new Random(seed + 7), history));
+      workloads.add(new EventWorkload(cluster, new Random(seed + 8), history));
     }
     return workloads;
   }

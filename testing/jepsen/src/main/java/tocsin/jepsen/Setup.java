@@ -8,6 +8,7 @@ import java.util.List;
 import tocsin.jepsen.process.Product;
 import tocsin.jepsen.process.RemoteStorage;
 import tocsin.jepsen.process.WebhookSink;
+import tocsin.jepsen.workload.EventWorkload;
 
 /// The configuration files of a run.
 final class Setup {
@@ -36,7 +37,7 @@ final class Setup {
         """
         route:
           receiver: sink
-          group_by: [alertname]
+          group_by: [alertname, dedup_key]
           group_wait: %s
           group_interval: %s
           repeat_interval: %s
@@ -53,7 +54,11 @@ final class Setup {
   }
 
   /// Writes rules that are always true and use a remote storage. Returns the flags that load them.
-  static List<String> rules(Path folder, RemoteStorage storage) {
+  ///
+  /// @param withEvents whether to add an event sender, which older releases may not know
+  static List<String> rules(Path folder, RemoteStorage storage, boolean withEvents) {
+    String senders =
+        "event_senders: {%s: {routing_key: '%s'}}".formatted(EventWorkload.NAME, EventWorkload.KEY);
     var rules = new StringBuilder("groups:\n");
     for (int i = 0; i < RULE_GROUPS; i++) {
       rules.append(
@@ -84,8 +89,9 @@ final class Setup {
                 write: {url: %1$s/api/v1/write}
             storage: {rules: elsewhere}
             evaluation: {query_offset: 0s}
+            %2$s
             """
-                .formatted(storage.url()));
+                .formatted(storage.url(), withEvents ? senders : ""));
     return List.of("--tocsin.config=" + file);
   }
 

@@ -24,6 +24,7 @@ public record FaultRun(Product product, Duration length, List<Fault> faults, boo
     var settings = new Run.Settings(product, 1, length, faults, combined);
     assertThat(new Run(settings, folder).on(site).verdicts())
         .anyMatch(verdict -> verdict.checker().equals("configs"))
+        .anyMatch(verdict -> verdict.checker().equals("events"))
         .allSatisfy(verdict ->
             assertThat(verdict.result())
                 .as("%s in %s", verdict, folder)

@@ -21,6 +21,7 @@
 /// | quiet | A silence mutes alerts that start 5 s later, except in a partition |
 /// | alerts, samples | Acknowledged alerts are on all members, and samples on the member that accepted them |
 /// | configs | Each rule group is as its last acknowledged post or deletion left it, or as a write with an unknown outcome did. All members store and run the same groups |
+/// | events | Each key's alert is as its last accepted event says, on all members and in the receiver's last message. [EventChecker] lists what is in doubt |
 /// | rules | No group pauses for 30 s, and no `for` timer changes once all members report that they are ready |
 /// | convergence | All members are equal within 10 s of the last write |
 @NullMarked

@@ -87,6 +87,10 @@ public final class Deliveries implements AutoCloseable {
 
   private void add(
       Instant at, String kind, Outcome outcome, String member, NotifiedAlert alert, String detail) {
+    if (alert.name().equals(EventWorkload.NAME)) {
+      history.add(new Event(at, alert.name(), kind, outcome, member, alert.instance(), detail));
+      return;
+    }
     String workload =
         alert.name().startsWith(QuietWorkload.NAME) ? QuietWorkload.NAME : PageWorkload.NAME;
     history.add(new Event(at, workload, kind, outcome, member, alert.name(), detail));
