@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.concurrent.locks.Lock;
+import java.util.Optional;
 import java.util.function.Consumer;
 import tocsin.labels.Labels;
 import tocsin.promql.histogram.Histograms;
@@ -35,6 +35,8 @@ import tocsin.storage.otlp.StoredTotals.Lookup;
 ///    however long the exporter was silent. The first point follows a zero in the same way.
 /// 4. A point before the last sample was overtaken. The total of that time is repeated at its
 ///    timestamp, and its delta is added one millisecond after the last sample.
+/// 5. The points of one millisecond are added up. Those that come in a later request are added
+///    after the last sample too, if [CountedPoints] shows that they are no retry.
 ///
 /// ## Invariants
 ///
@@ -48,10 +50,13 @@ final class DeltaBatch {
 
   private final Batch batch;
   private final StoredTotals stored;
-  private final Lock lock;
+  private final CountedPoints counted;
   private final PeerTotals peers;
   private final Map<Labels, List<Delta>> pending = new LinkedHashMap<>();
   private long pendingBytes;
+
+  /// The series that `batch` appends to.
+  private Labels selected = Labels.EMPTY;
 
   /// Asks the other members for their totals.
   interface PeerTotals {
@@ -84,20 +89,21 @@ final class DeltaBatch {
   /// One sample of a point.
   ///
   /// @param start the start of its period; 0 if it is unknown
-  private record Delta(long start, long at, Total change, Consumer<String> rejection) {}
+  private record Delta(long start, long at, long nanos, Total change, Consumer<String> rejection) {}
 
   /// Creates a batch that appends to `batch`, whose selected series it changes.
-  DeltaBatch(Batch batch, StoredTotals stored, Lock lock, PeerTotals peers) {
+  DeltaBatch(Batch batch, StoredTotals stored, CountedPoints counted, PeerTotals peers) {
     this.batch = batch;
     this.stored = stored;
-    this.lock = lock;
+    this.counted = counted;
     this.peers = peers;
   }
 
   /// Begins a point. Errors go to `rejection`, at the latest during [#flush].
   Point point(OtlpPoint.Basis basis, Consumer<String> rejection) {
     long start = OtlpPointReader.millis(basis.startNanos());
-    return (series, at, change) -> add(series, new Delta(start, at, change, rejection));
+    return (series, at, change) ->
+        add(series, new Delta(start, at, basis.nanos(), change, rejection));
   }
 
   private void add(Labels series, Delta delta) throws IOException {
@@ -116,20 +122,26 @@ final class DeltaBatch {
 
   /// Appends the samples for all waiting deltas.
   void flush() throws IOException {
-    pending.values().forEach(deltas -> deltas.sort(Comparator.comparingLong(Delta::at)));
+    pending
+        .values()
+        .forEach(deltas ->
+            deltas.sort(Comparator.comparingLong(Delta::at).thenComparingLong(Delta::nanos)));
     Map<Labels, Map<Long, Total>> elsewhere = peers.exist() ? peers.read(uncertain()) : Map.of();
     for (var entry : pending.entrySet()) {
       Labels series = entry.getKey();
       List<Delta> deltas = entry.getValue();
-      lock.lock();
+      counted.lock.lock();
       try {
         NavigableMap<Long, Total> totals = stored.read(new Lookup(series, deltas.getFirst().at()));
         elsewhere.getOrDefault(series, Map.of()).forEach(totals::putIfAbsent);
-        for (Delta delta : deltas) {
-          convert(series, delta, totals);
+        var byMillisecond = new LinkedHashMap<Long, List<Delta>>();
+        deltas.forEach(
+            delta -> byMillisecond.computeIfAbsent(delta.at(), _ -> new ArrayList<>(1)).add(delta));
+        for (List<Delta> together : byMillisecond.values()) {
+          convert(series, together, totals);
         }
       } finally {
-        lock.unlock();
+        counted.lock.unlock();
       }
     }
     pending.clear();
@@ -150,17 +162,49 @@ final class DeltaBatch {
     return lookups;
   }
 
-  private void convert(Labels series, Delta delta, NavigableMap<Long, Total> totals)
+  /// @param together the deltas of one millisecond
+  private void convert(Labels series, List<Delta> together, NavigableMap<Long, Total> totals)
       throws IOException {
+    long at = together.getFirst().at();
+    Optional<Map<Long, Double>> known =
+        totals.containsKey(at) ? counted.of(series, at) : Optional.empty();
+    List<Delta> added = withoutRetries(series, together, known.orElse(Map.of()));
+    if (added.isEmpty()) {
+      return;
+    }
+    Delta first = added.getFirst();
+    Total sum = added.stream().map(Delta::change).reduce(Total::plus).orElseThrow();
+    selected = series;
     try {
       batch.on(LabelKey.of(series));
-      AppendResult verdict = append(delta, totals);
-      if (!verdict.isStored()) {
-        delta.rejection().accept(verdict.message() + " for series " + series);
+      AppendResult verdict =
+          known.isPresent()
+              ? storeAfterLast(sum, totals)
+              : append(new Delta(first.start(), at, first.nanos(), sum, first.rejection()), totals);
+      if (verdict.isStored()) {
+        added.forEach(each -> counted.add(series, at, each.nanos(), each.change().amount()));
+      } else {
+        added.forEach(each -> each.rejection().accept(verdict.message() + " for series " + series));
       }
     } catch (RefusedSeriesException e) {
-      delta.rejection().accept(String.valueOf(e.getMessage()));
+      added.forEach(each -> each.rejection().accept(String.valueOf(e.getMessage())));
     }
+  }
+
+  /// Rejects a point that has the nanosecond of another, but not its amount.
+  private static List<Delta> withoutRetries(
+      Labels series, List<Delta> together, Map<Long, Double> known) {
+    var added = new LinkedHashMap<Long, Delta>();
+    for (Delta delta : together) {
+      Delta twin = added.get(delta.nanos());
+      Double amount = twin == null ? known.get(delta.nanos()) : (Double) twin.change().amount();
+      if (amount == null) {
+        added.put(delta.nanos(), delta);
+      } else if (amount != delta.change().amount()) {
+        delta.rejection().accept(AppendResult.DUPLICATE.message() + " for series " + series);
+      }
+    }
+    return List.copyOf(added.values());
   }
 
   private AppendResult append(Delta delta, NavigableMap<Long, Total> totals)
@@ -190,9 +234,12 @@ final class DeltaBatch {
       return isRetry ? AppendResult.SAME : AppendResult.DUPLICATE;
     }
     AppendResult marked = store(delta.at(), before, totals);
-    return marked.isStored()
-        ? store(last.getKey() + 1, last.getValue().plus(change), totals)
-        : marked;
+    return marked.isStored() ? storeAfterLast(change, totals) : marked;
+  }
+
+  private AppendResult storeAfterLast(Total change, NavigableMap<Long, Total> totals)
+      throws RefusedSeriesException, IOException {
+    return store(totals.lastKey() + 1, totals.lastEntry().getValue().plus(change), totals);
   }
 
   private void storeAtStart(Delta delta, Total total, NavigableMap<Long, Total> totals)
@@ -213,6 +260,7 @@ final class DeltaBatch {
             : batch.add(at, Histograms.hinted(histogram, FloatHistogram.CounterResetHint.UNKNOWN));
     if (verdict.isStored()) {
       totals.put(at, total);
+      counted.stored(selected, at);
     }
     return verdict;
   }

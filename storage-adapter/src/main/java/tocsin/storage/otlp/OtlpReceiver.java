@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,8 +35,7 @@ public final class OtlpReceiver {
   private final Metadata metadata;
   private final Features features;
 
-  /// Guards the running totals of delta points.
-  private final Lock totals = new ReentrantLock();
+  private final CountedPoints counted = new CountedPoints();
 
   /// The optional behaviour.
   ///
@@ -146,7 +143,7 @@ public final class OtlpReceiver {
     return new DeltaBatch(
         batch,
         new StoredTotals(store),
-        totals,
+        counted,
         peers == null ? DeltaBatch.PeerTotals.NONE : peers.totals());
   }
 

@@ -164,6 +164,35 @@ final class OtlpDeltaTest {
         .endsWith(total);
   }
 
+  /// Deltas of 1 whose periods follow each other by 300 microseconds.
+  private static byte[] burst(int from, int to) {
+    var points = new ProtoOut[to - from];
+    for (int i = from; i < to; i++) {
+      long start = NOW * 1_000_000 + i * 300_000L;
+      points[i - from] = fixed(fixed(out().f64(4, 1), 2, start), 3, start + 300_000);
+    }
+    return request(metric("orders", "", 7, sum(DELTA, points)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 5, 20})
+  void thePointsOfOneMillisecondAllCountButNotTheirRetries(int perRequest) throws Exception {
+    for (int from = 0; from < 20; from += perRequest) {
+      assertThat(write(from % 3, burst(from, from + perRequest))).isEqualTo(STORED);
+      assertThat(write(0, burst(from, from + perRequest))).isEqualTo(STORED);
+    }
+    assertThat(write(1, burst(0, 20))).isEqualTo(STORED);
+    assertRisesTo(20);
+  }
+
+  @Test
+  void anotherMemberRecognizesTheRetryOfABurst() throws Exception {
+    assertThat(write(0, burst(0, 20))).isEqualTo(STORED);
+    unsettled.add(MEMBERS.get(0));
+    assertThat(write(1, burst(0, 20))).isEqualTo(STORED);
+    assertRisesTo(20);
+  }
+
   @Test
   void totalsContinueWhicheverMemberReceivesOrConverts() throws Exception {
     assertThat(write(2, orders(1, 3))).isEqualTo(STORED);
