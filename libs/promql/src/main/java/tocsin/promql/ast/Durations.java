@@ -2,6 +2,7 @@ package tocsin.promql.ast;
 
 import java.time.Duration;
 import tocsin.duration.DurationText;
+import tocsin.promql.maths.GoMath;
 
 /// A duration in a selector, which may be computed from the query's step and range.
 public sealed interface Durations {
@@ -87,9 +88,7 @@ public sealed interface Durations {
 
     @Override
     public double seconds(double step, double range) {
-      double a = left.seconds(step, range);
-      double b = right.seconds(step, range);
-      return max ? Math.max(a, b) : Math.min(a, b);
+      return GoMath.extremeOf(max, left.seconds(step, range), right.seconds(step, range));
     }
   }
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// All functions of Prometheus 3.14, by name.
+/// All functions of Prometheus 3.17, by name.
 public final class Functions {
   private static final Map<String, Function> ALL = new HashMap<>();
 
@@ -52,6 +52,7 @@ public final class Functions {
     add("info", 1, VECTOR, true, VECTOR, VECTOR);
     add("predict_linear", 0, VECTOR, false, MATRIX, SCALAR);
     add("double_exponential_smoothing", 0, VECTOR, true, MATRIX, SCALAR, SCALAR);
+    add("integral", 1, VECTOR, true, MATRIX, SCALAR);
     add("quantile_over_time", 0, VECTOR, false, SCALAR, MATRIX);
     add("histogram_fraction", 0, VECTOR, false, SCALAR, SCALAR, VECTOR);
     add("histogram_quantile", 0, VECTOR, false, SCALAR, VECTOR);

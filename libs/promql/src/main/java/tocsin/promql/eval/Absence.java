@@ -61,7 +61,7 @@ final class Absence {
     Labels labels = Labels.EMPTY;
     Set<String> seen = new HashSet<>();
     for (Matcher matcher : selector.matchers()) {
-      if (!matcher.name().equals(Labels.METRIC_NAME)) {
+      if (!Relabel.METADATA.contains(matcher.name())) {
         boolean first = matcher.type() == MatchType.EQUAL && seen.add(matcher.name());
         labels = labels.with(matcher.name(), first ? matcher.value() : "");
       }

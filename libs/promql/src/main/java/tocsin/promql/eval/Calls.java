@@ -10,6 +10,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.maths.GoMath;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.window.ExtendedRanges;
+import tocsin.promql.window.Integral;
 import tocsin.promql.window.RangeFunction;
 import tocsin.promql.window.RangeFunctions;
 
@@ -177,10 +178,18 @@ final class Calls {
       case "absent_over_time" ->
           Absence.overTime(call, compiler.range(plain(call, 0)), compiler.hidden());
       case "quantile_over_time" -> quantileOverTime(call);
+      case "integral" -> integral(call);
       case "predict_linear" -> prediction(call);
       case "double_exponential_smoothing" -> smoothing(call);
       default -> null;
     };
+  }
+
+  private VectorNode integral(Expr.Call call) {
+    var _ = plain(call, 0);
+    ScalarNode strategy =
+        call.arguments().size() > 1 ? scalar(call, 1) : Scalars.constant(Integral.TRAPEZOID);
+    return compiler.rangeCall(call, 0, (run, grid) -> Integral.of(strategy.scalar(run, grid)));
   }
 
   private static Expr.Extension extension(Expr argument) {

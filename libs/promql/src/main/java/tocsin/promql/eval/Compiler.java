@@ -228,9 +228,11 @@ final class Compiler {
       return new Joins.WithScalar(
           binary, vector(binary.left()), scalar(binary.right()), false, delayed());
     }
-    VectorNode left = vector(binary.left());
-    VectorNode right = vector(binary.right());
     Operator operator = binary.operator();
+    // A sum or a difference compares the counter reset hints of its operands, which need buckets.
+    boolean onlyTotals = findsResets && operator != Operator.ADD && operator != Operator.SUB;
+    VectorNode left = vector(binary.left(), onlyTotals);
+    VectorNode right = vector(binary.right(), onlyTotals);
     return SetJoin.handles(operator)
         ? new SetJoin(binary, left, right, constant)
         : new Joins.OfVectors(binary, left, right, delayed(), constant);

@@ -16,7 +16,7 @@ record Grouping(Shape input, int[] of, Shape output) {
   static Grouping of(Shape input, Expr.Grouping grouping, Labels constant, Budget budget) {
     var names = new ArrayList<>(grouping.labels());
     if (grouping.without()) {
-      names.add(Labels.METRIC_NAME);
+      names.addAll(Relabel.METADATA);
     }
     boolean single = !grouping.without() && names.isEmpty();
     Map<Labels, Integer> groups = new HashMap<>();

@@ -45,7 +45,7 @@ final class HistogramGroups {
       budget.compareLabels(1);
       Labels labels = input.labels(row);
       Double bound = GoNumber.parse(labels.get(BUCKET));
-      malformed[row] = bound == null;
+      malformed[row] = bound == null || bound.isNaN();
       bounds[row] = bound == null ? Double.NaN : bound;
       ofBucket[row] = finding.place(labels.without(List.of(BUCKET)), input.drops(row));
       ofNative[row] = finding.place(labels, input.drops(row));

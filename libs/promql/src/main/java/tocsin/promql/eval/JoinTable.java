@@ -69,7 +69,7 @@ final class JoinTable {
       return labels.retain(matching.labels());
     }
     return labels.filter(
-        name -> !name.equals(Labels.METRIC_NAME) && !matching.labels().contains(name));
+        name -> !Relabel.METADATA.contains(name) && !matching.labels().contains(name));
   }
 
   private int[] signaturesOf(Shape shape, Map<Labels, Integer> signatures, Budget budget) {

@@ -74,7 +74,7 @@ final class RangeCall implements VectorNode {
     if (keepsName) {
       return vector;
     }
-    return unnamed.apply(run, vector, !options.delayedNameRemoval());
+    return unnamed.apply(run, vector, false);
   }
 
   private static Vector scan(Run run, RangeNode.Ranges ranges, RangeFunction bound, Window window) {

@@ -10,7 +10,9 @@ import tocsin.promql.value.FloatHistogram;
 /// Relabels rows, and merges those with equal labels unless they overlap in time. Cached per input
 /// shape.
 final class Relabel {
-  private static final List<String> METADATA = List.of(Labels.METRIC_NAME, "__type__", "__unit__");
+  /// The labels that describe a metric, and go with its name.
+  static final List<String> METADATA = List.of(Labels.METRIC_NAME, "__type__", "__unit__");
+
   private static final String SAME_LABELS = "vector cannot contain metrics with the same labelset";
 
   /// The number of characters that count as one sample.

@@ -59,7 +59,7 @@ final class Scalars {
       double[] b = right.scalar(run, grid);
       double[] out = new double[a.length];
       for (int i = 0; i < out.length; i++) {
-        out[i] = max ? GoMath.max(a[i], b[i]) : GoMath.min(a[i], b[i]);
+        out[i] = GoMath.extremeOf(max, a[i], b[i]);
       }
       return out;
     };

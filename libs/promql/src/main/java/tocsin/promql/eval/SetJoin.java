@@ -15,6 +15,7 @@ final class SetJoin implements VectorNode {
   private final VectorNode left;
   private final VectorNode right;
   private final Labels constant;
+  private final Relabel.Cache merged = new Relabel.Cache(Relabel.Named::new);
   private @Nullable Table table;
 
   SetJoin(Expr.Binary node, VectorNode left, VectorNode right, Labels constant) {
@@ -97,7 +98,11 @@ final class SetJoin implements VectorNode {
           case OR -> {
             boolean[] partners = found.present(a, found.lefts, budget);
             Vector rest = keep(b, found.rights, partners, false, budget);
-            yield union(found.both, a, rest);
+            Vector both = union(found.both, a, rest);
+            // Over time, a series may come from either side.
+            yield grid.equals(Grid.instant(run.query().start()))
+                ? both
+                : merged.apply(run, both, false);
           }
           default -> throw new IllegalStateException("not a set operator: " + node.operator());
         });

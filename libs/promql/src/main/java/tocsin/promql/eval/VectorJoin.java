@@ -53,7 +53,7 @@ final class VectorJoin {
       budget.work(steps);
       join(row);
     }
-    Double fill = node.matching().fillLeft();
+    Double fill = fillOfMany();
     if (fill != null) {
       for (int signature = 0; signature < partners.count(); signature++) {
         budget.work(steps);
@@ -63,6 +63,10 @@ final class VectorJoin {
     Shape output = partners.output();
     grow(output.size());
     return new Vector(output, steps, values, histograms, null);
+  }
+
+  private @Nullable Double fillOfMany() {
+    return swapped ? node.matching().fillRight() : node.matching().fillLeft();
   }
 
   /// Duplicates on the "one" side are an error even if unmatched, unless the other side is empty at
@@ -113,7 +117,7 @@ final class VectorJoin {
   private void join(int row) {
     int signature = partners.signatureOfMany(row);
     int[] ones = partners.ones(signature);
-    Double fill = node.matching().fillRight();
+    Double fill = swapped ? node.matching().fillLeft() : node.matching().fillRight();
     if (ones.length == 0 && fill == null) {
       return;
     }
@@ -124,7 +128,7 @@ final class VectorJoin {
       }
       int found = present(ones, 0, i);
       if (found >= 0) {
-        if (node.matching().fillLeft() != null) {
+        if (fillOfMany() != null) {
           flags(matched, signature)[i] = true;
         }
         int partner = ones[found] * steps + i;

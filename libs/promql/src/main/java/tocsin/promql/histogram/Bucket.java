@@ -19,6 +19,9 @@ record Bucket(double lower, double upper, double count, boolean custom) {
 
   /// Clamps a bucket to zero if all other buckets are on one side of it.
   Bucket atZero(FloatHistogram histogram) {
+    if (custom) {
+      return Double.isInfinite(lower) && upper > 0 ? within(0, upper) : this;
+    }
     if (!holdsZero()) {
       return this;
     }

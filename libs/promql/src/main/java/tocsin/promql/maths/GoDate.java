@@ -18,7 +18,7 @@ record GoDate(long year, LocalDate likeDate, int secondOfDay, int dayOfWeek) {
 
   /// The date of a number of seconds since 1970.
   static GoDate of(double seconds) {
-    long since = whole(seconds) + FIRST_TO_EPOCH;
+    long since = whole(Math.floor(seconds)) + FIRST_TO_EPOCH;
     long day = Long.divideUnsigned(since, DAY);
     LocalDate like = LocalDate.of(1, 1, 1).plusDays(day % CYCLE_DAYS);
     return new GoDate(

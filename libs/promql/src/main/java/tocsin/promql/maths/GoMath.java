@@ -21,8 +21,8 @@ public final class GoMath {
       case "log2" -> GoMath::log2;
       case "log10" -> Math::log10;
       case "sgn" -> value -> value > 0 ? 1 : value < 0 ? -1 : value;
-      case "rad" -> value -> value * Math.PI / 180;
-      case "deg" -> value -> value * 180 / Math.PI;
+      case "rad" -> value -> value * (Math.PI / 180);
+      case "deg" -> value -> value * (180 / Math.PI);
       default -> trigonometry(name);
     };
   }
@@ -101,5 +101,13 @@ public final class GoMath {
       case "days_in_month" -> value -> GoDate.of(value).likeDate().lengthOfMonth();
       default -> null;
     };
+  }
+
+  /// `max_of` or `min_of`, which are NaN only if both numbers are.
+  public static double extremeOf(boolean max, double a, double b) {
+    if (Double.isNaN(a) || Double.isNaN(b)) {
+      return Double.isNaN(a) ? b : a;
+    }
+    return max ? Math.max(a, b) : Math.min(a, b);
   }
 }

@@ -23,6 +23,10 @@ public final class Quantiles {
     int lower = (int) Math.max(0, Math.floor(rank));
     int upper = Math.min(values.length - 1, lower + 1);
     double weight = rank - Math.floor(rank);
+    // Interpolation would turn an infinite neighbour into NaN, and round equal values.
+    if (weight == 0 || values[lower] == values[upper]) {
+      return values[lower];
+    }
     return values[lower] * (1 - weight) + values[upper] * weight;
   }
 
