@@ -45,7 +45,7 @@ public interface Expression {
     return answer(atMillis).samplesRead().orElse(1) > 0;
   }
 
-  /// The labels that all targets of its storage have at this time. Blocks.
+  /// The labels that all targets whose series it reads have at this time. Blocks.
   ///
   /// @throws EvaluationException if the storage fails
   default ConstantLabels constantLabels(long atMillis) throws EvaluationException {

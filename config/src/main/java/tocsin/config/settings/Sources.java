@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.labels.Labels;
+import tocsin.promql.ConstantLabelFinder;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
@@ -33,11 +34,16 @@ public final class Sources {
   /// For how long a source is known after its last sample.
   public static final Duration MEMORY = Duration.ofDays(1);
 
+  /// The metric in which members record which jobs have come in the same requests.
+  public static final String SHARED_REQUESTS = "tocsin_shared_requests_info";
+
   private static final Logger LOG = LoggerFactory.getLogger(Sources.class);
 
   /// Tocsin writes these. Those about sources have a label `source`, which may be a user's too.
   private static final Set<String> OWN_METRICS =
       Set.of(
+          SHARED_REQUESTS,
+          ConstantLabelFinder.REMEMBERED,
           "ALERTS",
           "ALERTS_FOR_STATE",
           "tocsin_source_last_sample_timestamp_seconds",

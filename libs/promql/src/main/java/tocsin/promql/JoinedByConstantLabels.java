@@ -9,17 +9,21 @@ import java.util.function.Predicate;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.promql.source.CancellationCheck;
+import tocsin.promql.source.ConstantLabels;
+import tocsin.promql.source.Rename;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 
-/// Reads series that differ only in constant labels as one.
+/// Reads series that differ only in constant labels, or by a [Rename], as one.
 ///
 /// If Prometheus sends what a rule here records too, the rule's series lacks the external labels,
-/// and wins. Otherwise the series with more labels wins: its server has just got them.
+/// and wins. Otherwise the series with more labels wins: its server has just got them. A series
+/// with replaced labels is the past of the one with the new labels.
 ///
 /// @param isRecorded whether a rule writes the metric of this name
 public record JoinedByConstantLabels(
-    SeriesSource stored, Labels constant, Predicate<String> isRecorded) implements SeriesSource {
+    SeriesSource stored, ConstantLabels constants, Predicate<String> isRecorded)
+    implements SeriesSource {
 
   @Override
   public Selector prepare(List<Matcher> matchers) {
@@ -38,26 +42,39 @@ public record JoinedByConstantLabels(
 
   /// As a rule, all series of a selector have all constant labels, or none has any.
   private boolean areAlike(List<Series> selected) {
+    Labels constant = constants.all();
     Labels first = constant.sharedWith(selected.getFirst().labels());
-    return selected.stream().allMatch(each -> constant.sharedWith(each.labels()).equals(first));
+    return constants.renames().isEmpty()
+        && selected.stream().allMatch(each -> constant.sharedWith(each.labels()).equals(first));
   }
 
-  private List<Series> join(List<Series> selected) {
+  private Labels renamed(Series series) {
+    return Rename.apply(constants.renames(), series.labels());
+  }
+
+  List<Series> join(List<Series> selected) {
     var groups = new LinkedHashMap<Labels, List<Series>>();
     for (Series series : selected) {
-      groups.computeIfAbsent(series.labels().minus(constant), _ -> new ArrayList<>(2)).add(series);
+      groups
+          .computeIfAbsent(renamed(series).minus(constants.all()), _ -> new ArrayList<>(2))
+          .add(series);
     }
     return groups.values().stream()
-        .map(parts -> parts.size() == 1 ? parts.getFirst() : joined(parts))
+        .map(this::joined)
         .sorted(Comparator.comparing(Series::labels))
         .toList();
   }
 
   private Series joined(List<Series> parts) {
+    Comparator<Series> currentFirst =
+        Comparator.comparing(each -> !renamed(each).equals(each.labels()));
     Comparator<Series> fewerLabels = Comparator.comparingInt(each -> each.labels().size());
     boolean recorded = isRecorded.test(parts.getFirst().labels().get(Labels.METRIC_NAME));
-    parts.sort(recorded ? fewerLabels : fewerLabels.reversed());
-    return new JoinedSeries(parts.getFirst().labels(), parts);
+    parts.sort(currentFirst.thenComparing(recorded ? fewerLabels : fewerLabels.reversed()));
+    Labels labels = renamed(parts.getFirst());
+    return parts.size() == 1 && labels.equals(parts.getFirst().labels())
+        ? parts.getFirst()
+        : new JoinedSeries(labels, parts);
   }
 
   /// Serves one plan, and so one thread at a time.
@@ -79,7 +96,7 @@ public record JoinedByConstantLabels(
       if (now != input) {
         cancellationCheck.spend(now.series().size());
         output =
-            now.series().size() < 2 || areAlike(now.series())
+            now.series().isEmpty() || areAlike(now.series())
                 ? now
                 : new Selection(join(now.series()), now.warnings());
         input = now;

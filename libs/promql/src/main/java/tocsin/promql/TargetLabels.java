@@ -15,7 +15,7 @@ import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
 
-/// Finds the [ConstantLabels] of some `up` series. Confined to one thread at a time.
+/// Finds the labels that some `up` series share. Confined to one thread at a time.
 final class TargetLabels {
   /// A target counts for this long after its last scrape.
   private static final long RECENT = Duration.ofMinutes(5).toMillis();
@@ -23,11 +23,11 @@ final class TargetLabels {
   /// The alerts about a dead server must not get the labels of the one that is left.
   static final long REMEMBERED = Duration.ofHours(1).toMillis();
 
-  private static final List<String> IDENTITY = List.of(Labels.METRIC_NAME, "job", "instance");
+  static final List<String> IDENTITY = List.of(Labels.METRIC_NAME, "job", "instance");
 
   /// What the Prometheus Operator gives each target. Routes and inhibitions rely on `namespace`,
   /// which is constant in a small cluster.
-  private static final Set<String> KUBERNETES =
+  static final Set<String> KUBERNETES =
       Set.of("namespace", "pod", "container", "service", "endpoint", "node", "metrics_path");
 
   private final List<Series> targets;
@@ -49,6 +49,10 @@ final class TargetLabels {
         relabeled.add(new Relabeled(series, other));
       }
     }
+  }
+
+  boolean isEmpty() {
+    return targets.isEmpty();
   }
 
   /// The constant labels at a time; empty if no target was scraped shortly before it.
@@ -83,7 +87,8 @@ final class TargetLabels {
     long since = relabeledAt(at);
     Labels sinceThen = since > at ? null : sharedBy(series -> isLive(series, since - 1, at));
     return Optional.of(
-        new ConstantLabels(sinceThen == null ? shared : sinceThen, external(shared, at)));
+        new ConstantLabels(
+            sinceThen == null ? shared : sinceThen, external(shared, at), List.of()));
   }
 
   /// Reads only the series that would change the result. Null if none counts.
@@ -126,8 +131,7 @@ final class TargetLabels {
         shared.filter(name -> !name.startsWith("__") && !ReplicaLabels.NAMES.contains(name));
     for (int i = 0; i < targets.size() && !external.isEmpty(); i++) {
       Labels labels = targets.get(i).labels();
-      boolean isPod = labels.has("pod") || labels.has("endpoint");
-      Labels left = isPod ? external.without(KUBERNETES) : external;
+      Labels left = isPod(labels) ? external.without(KUBERNETES) : external;
       if (!SourceSeries.hasLabels(labels, left) && isLive(targets.get(i), at - REMEMBERED, at)) {
         Labels values = left;
         left = left.filter(name -> !labels.has(name) || labels.get(name).equals(values.get(name)));
@@ -135,6 +139,32 @@ final class TargetLabels {
       external = left;
     }
     return external;
+  }
+
+  /// Whether some targets of the last hour have a label, and none has another value for it.
+  boolean haveOnly(Labels label, long at) throws SourceException {
+    boolean isFound = false;
+    for (Series series : targets) {
+      String value = series.labels().get(label.name(0));
+      boolean isSame = value.equals(label.value(0));
+      if (!value.isEmpty() && !(isSame && isFound) && isLive(series, at - REMEMBERED, at)) {
+        if (!isSame) {
+          return false;
+        }
+        isFound = true;
+      }
+    }
+    return isFound;
+  }
+
+  private static boolean isPod(Labels target) {
+    return target.has("pod") || target.has("endpoint");
+  }
+
+  /// The labels of a target that may be its server's.
+  static Labels ofServer(Labels target) {
+    Labels others = target.without(IDENTITY);
+    return isPod(target) ? others.without(KUBERNETES) : others;
   }
 
   private boolean isLive(Series series, long from, long to) throws SourceException {

@@ -133,7 +133,7 @@ public final class PromqlExpressions implements Expressions {
     @Override
     public ConstantLabels constantLabels(long atMillis) throws EvaluationException {
       try {
-        return alone.engine().constantLabels(atMillis);
+        return prepared.constantLabels(atMillis);
       } catch (SourceException e) {
         throw new EvaluationException(String.valueOf(e.getMessage()), e);
       }
@@ -142,7 +142,7 @@ public final class PromqlExpressions implements Expressions {
     @Override
     public Labels inheritedLabels(long atMillis) throws EvaluationException {
       try {
-        return InheritedLabels.of(alone, atMillis);
+        return prepared.inheritedLabels(atMillis);
       } catch (SourceException e) {
         throw new EvaluationException(String.valueOf(e.getMessage()), e);
       }

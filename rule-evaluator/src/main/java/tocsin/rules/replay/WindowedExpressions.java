@@ -224,9 +224,8 @@ public final class WindowedExpressions implements Expressions {
       long most = Math.max(1, (endMillis - atMillis) / distance + 1);
       int count = (int) Math.min(steps, most);
       // A range query has one set of constant labels.
-      Labels constant = constantLabels(atMillis).all();
-      while (count > 1
-          && !constantLabels(atMillis + (count - 1) * distance).all().equals(constant)) {
+      ConstantLabels constant = constantLabels(atMillis);
+      while (count > 1 && !constantLabels(atMillis + (count - 1) * distance).readsLike(constant)) {
         count /= 2;
       }
       window = List.of();

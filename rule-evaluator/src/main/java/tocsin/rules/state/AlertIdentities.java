@@ -12,15 +12,16 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.ReplicaLabels;
 import tocsin.promql.source.ConstantLabels;
+import tocsin.promql.source.Rename;
 import tocsin.rules.AlertState;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
 
 /// Decides which alerts the results of one evaluation are. Used off the rules loop.
 ///
-/// A result continues an alert if only constant, external or replica labels differ. An alert that
-/// was sent keeps its labels, because others would be a new alert to its receivers. Any other gets
-/// the labels that a new alert would, and keeps its timer.
+/// A result continues an alert if only constant, external, renamed or replica labels differ. An
+/// alert that was sent keeps its labels, because others would be a new alert to its receivers. Any
+/// other gets the labels that a new alert would, and keeps its timer.
 public final class AlertIdentities {
   private final Expression expression;
   private final long sampleMillis;
@@ -56,7 +57,11 @@ public final class AlertIdentities {
   }
 
   private Labels key(Labels result) {
-    return result.minus(constant.all()).minus(external).without(ReplicaLabels.NAMES);
+    Labels current = Rename.apply(constant.renames(), result);
+    return ReplicaLabels.asScraped(current)
+        .minus(constant.all())
+        .minus(external)
+        .without(ReplicaLabels.NAMES);
   }
 
   private List<KnownAlert> continuedBy(Labels result) {
@@ -107,7 +112,7 @@ public final class AlertIdentities {
         }
       }
       if (!end.isAfter(slot)) {
-        Labels labels = newLabels(result.labels(), continued);
+        Labels labels = newLabels(ReplicaLabels.asScraped(result.labels()), continued);
         alerts.putIfAbsent(labels, result.as(labels, timer(labels, continued, result)));
       }
     }

@@ -26,8 +26,7 @@ final class DecodedLabels implements ReplicaFilter.SeriesLabels {
   }
 
   @Override
-  public void shorten(String name, int characters) {
-    String value = current.get(name);
-    current = current.with(name, value.substring(0, value.length() - characters));
+  public void set(String name, String value) {
+    current = current.with(name, value);
   }
 }

@@ -50,7 +50,7 @@ public record DefaultReplicaLabels(List<String> names) {
       }
       int shardEnd = HaReplica.shardEnd(replica);
       if (shardEnd > 0 && labels.value("instance").isEmpty()) {
-        labels.shorten(name, replica.length() - shardEnd);
+        labels.set(name, replica.substring(0, shardEnd));
       } else {
         labels.remove(name);
       }

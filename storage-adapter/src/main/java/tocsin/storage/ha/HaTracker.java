@@ -2,6 +2,7 @@ package tocsin.storage.ha;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Labels;
+import tocsin.labels.ReplicaLabels;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.reason.Reason;
@@ -38,6 +40,9 @@ import tocsin.storage.head.RefusedSeriesException;
 /// Senders with the label of `--ha-tracker.replica-label` are *declared* replicas. Those with one
 /// of the [DefaultReplicaLabels] may be agents with targets of their own, so a standby's sample is
 /// dropped only if [ReplicaTargets] finds it redundant.
+///
+/// A loopback target is another machine on each replica, so all are stored. A second, slower
+/// election decides whose keeps its `instance`; the others get [ReplicaLabels#onOwnHost].
 public final class HaTracker {
   private static final Logger LOG = LoggerFactory.getLogger(HaTracker.class);
   private static final int MAX_LABEL_CHARACTERS = 1024;
@@ -45,9 +50,17 @@ public final class HaTracker {
   /// How many of a request's first senders each later one is compared with.
   private static final int MAX_COMPARED_SENDERS = 64;
 
+  /// Precedes the name of a pair in the election for loopback targets.
+  private static final String HOSTS = "loopback";
+
+  /// Outlasts a restart of Prometheus, after which another machine's counters would continue the
+  /// series. It is below the lookback, so that the series never looks absent.
+  private static final Duration HOSTS_TIMEOUT = Duration.ofMinutes(3);
+
   private final HaSettings settings;
   private final EventLoop loop;
   private final Elections elections;
+  private final Elections hosts;
   private final SenderDirectory directory;
   private final Map<String, String> standbys = new ConcurrentHashMap<>();
   private final AtomicBoolean warned = new AtomicBoolean();
@@ -57,6 +70,7 @@ public final class HaTracker {
   private final Peers peers;
   private final ReplicaTargets targets;
   private final TargetExchange exchange;
+  private final SharedRequests sharedRequests = new SharedRequests();
 
   /// Whether an election shows that the cluster has used the default labels before.
   private volatile boolean usedDefaults;
@@ -66,10 +80,15 @@ public final class HaTracker {
   /// @param channel reaches those that know the [DefaultReplicaLabels]; empty if clustering is off
   /// @param areMet whether this member has stopped waiting for them
   /// @param areCapable whether no live one is known to run a release without these labels
+  /// @param knowOwnHosts whether the rules of all live ones know the `instance` of a standby's host
   public record Peers(
-      Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier areCapable) {
+      Optional<PeerChannel> channel,
+      BooleanSupplier areMet,
+      BooleanSupplier areCapable,
+      BooleanSupplier knowOwnHosts) {
     /// For a member that is alone.
-    public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
+    public static final Peers NONE =
+        new Peers(Optional.empty(), () -> true, () -> true, () -> true);
   }
 
   /// Opens the replicated map. Call this on `loop`.
@@ -92,6 +111,7 @@ public final class HaTracker {
     exchange = new TargetExchange(targets, peers.channel(), loop, settings.failoverTimeout());
     ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
     elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
+    hosts = new Elections(HOSTS_TIMEOUT, shared, loop, new PrometheusRegistry());
     directory = new SenderDirectory(loop::monotonicNanos, registry);
     dropped =
         Counter.builder()
@@ -104,6 +124,7 @@ public final class HaTracker {
     shared.watch((pair, before, after) -> {
       if (after.isEmpty()) {
         elections.forget(pair);
+        hosts.forget(pair);
         standbys.remove(pair);
         return;
       }
@@ -116,7 +137,7 @@ public final class HaTracker {
   }
 
   private void learn(String pair, Election election) {
-    elections.learn(pair, election);
+    (pair.startsWith(HOSTS) ? hosts : elections).learn(pair, election);
     if (settings.replicaLabel().isEmpty()) {
       usedDefaults = true;
       exchange.start();
@@ -128,6 +149,11 @@ public final class HaTracker {
   /// such a member is live, or may be among the peers that have not been met.
   public boolean usesDefaultLabels() {
     return (usedDefaults || peers.areMet().getAsBoolean()) && peers.areCapable().getAsBoolean();
+  }
+
+  /// Which jobs have come in the same requests.
+  public SharedRequests sharedRequests() {
+    return sharedRequests;
   }
 
   /// Returns the filter for one request whose samples all count as current.
@@ -179,6 +205,13 @@ public final class HaTracker {
     /// Whether the flag names the sender's replica label.
     final boolean declared;
 
+    /// Whether its series are compared one by one, because it is not known to send `up`.
+    final boolean lacksUp;
+
+    /// The replica whose loopback targets keep their `instance`; empty while a peer's rules would
+    /// take any other for a further target.
+    final Optional<String> hostOwner;
+
     boolean sawUp;
     private long decidedFor;
     private boolean stored;
@@ -189,7 +222,20 @@ public final class HaTracker {
       this.declared = declared;
       this.origins = origins;
       pair = origins.stream().map(HaReplica::pair).sorted().findFirst().orElse(sender.pair());
+      lacksUp = !declared && !targets.sendsUp(pair, sender.replica());
       decide(timestamp);
+      hostOwner =
+          peers.knowOwnHosts().getAsBoolean() ? Optional.of(electHostOwner()) : Optional.empty();
+    }
+
+    /// Only the elected replica can become the owner.
+    private String electHostOwner() throws RefusedSeriesException {
+      var candidate = new HaReplica(HOSTS + pair, sender.replica(), sender.team());
+      if (sender.replica().equals(elections.elected(pair))
+          || sender.replica().equals(hosts.elected(candidate.pair()))) {
+        hosts.offer(candidate, loop.now().toEpochMilli());
+      }
+      return hosts.elected(candidate.pair());
     }
 
     boolean isStored() {
@@ -241,8 +287,12 @@ public final class HaTracker {
 
     private boolean declined;
 
-    /// The target of the current series, if it is the `up` of an undeclared replica.
+    /// The target of the current series, if it is the `up` of an undeclared replica, or that sends
+    /// none.
     private @Nullable Target up;
+
+    /// The job of the request's first `up`.
+    private @Nullable Labels firstJob;
 
     /// The timestamp up to which the current series may be dropped, if it is a standby's.
     private OptionalLong coveredUntil = OptionalLong.empty();
@@ -267,6 +317,11 @@ public final class HaTracker {
     public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
       current = null;
       up = null;
+      if (labels.isUp()) {
+        Labels job = SharedRequests.jobOf(labels::value);
+        firstJob = firstJob == null ? job : firstJob;
+        sharedRequests.note(firstJob, job);
+      }
       String label = settings.replicaLabelOf(defaults, labels::value);
       if (label.isEmpty()) {
         return true;
@@ -274,7 +329,7 @@ public final class HaTracker {
       boolean declared = label.equals(settings.replicaLabel());
       if (!declared && !usesDefaults()) {
         // With its targets known, a standby is dropped from the moment the labels go.
-        if (isUp(labels)) {
+        if (labels.isUp()) {
           HaReplica sender = sender(label, labels::value);
           up = isTooLong(sender) ? null : target(sender.pair(), sender, labels);
         }
@@ -292,17 +347,39 @@ public final class HaTracker {
         return true;
       }
       current = decision;
-      if (!declared && isUp(labels)) {
+      if (!declared && labels.isUp()) {
         up = target(decision.pair, decision.sender, labels);
+      } else if (decision.lacksUp && !decision.sawUp) {
+        long hash = defaults.removeFrom(labels.decoded()).fingerprintBits();
+        up = new Target(decision.pair, decision.sender.replica(), hash, hash);
       }
       coveredUntil = OptionalLong.empty();
-      declined = isRedundant(decision, labels, assumedTimestamp);
+      declined = !keepsOwnHost(decision, labels) && isRedundant(decision, labels, assumedTimestamp);
       if (declined) {
         dropped.inc();
       } else {
         removeReplica(decision, labels);
       }
       return !declined;
+    }
+
+    /// Whether the series is of a loopback target, and must be stored for that reason. It gets its
+    /// replica's `instance` if another's may have the plain one: the counters of two machines in
+    /// one series would page.
+    private boolean keepsOwnHost(Decision decision, SeriesLabels labels) {
+      String replica = decision.sender.replica();
+      String owner = decision.hostOwner.orElse(null);
+      if (owner == null || (owner.equals(replica) && decision.isStored())) {
+        return false;
+      }
+      Optional<String> instance = ReplicaLabels.onOwnHost(labels.value("instance"), replica);
+      if (instance.isPresent() && !owner.equals(replica)) {
+        long address = up == null ? address(labels) : up.address();
+        if (decision.declared || !targets.isAlone(decision.pair, replica, owner, address)) {
+          labels.set("instance", instance.get());
+        }
+      }
+      return instance.isPresent();
     }
 
     private boolean usesDefaults() {
@@ -320,10 +397,6 @@ public final class HaTracker {
 
     private static boolean isTooLong(HaReplica sender) {
       return sender.pair().length() + sender.replica().length() > MAX_LABEL_CHARACTERS;
-    }
-
-    private static boolean isUp(SeriesLabels labels) {
-      return labels.value(Labels.METRIC_NAME).equals("up");
     }
 
     private static long address(SeriesLabels labels) {
@@ -355,6 +428,9 @@ public final class HaTracker {
     private long coveredUntil(Decision decision, SeriesLabels labels) {
       String standby = decision.sender.replica();
       String elected = elections.elected(decision.pair);
+      if (up != null && up.address() == up.labels()) {
+        return targets.seriesCoveredUntil(decision.pair, standby, elected, up.labels());
+      }
       return labels.value("instance").isEmpty() && up == null
           ? targets.allCoveredUntil(decision.pair, standby, elected)
           : targets.coveredUntil(decision.pair, standby, elected, address(labels));
@@ -374,7 +450,7 @@ public final class HaTracker {
       }
       settings.clusterLabels().forEach(name -> key.add(labels.value(name)));
       Decision decision = decisions.get(key);
-      boolean firstUp = (decision == null || !decision.sawUp) && isUp(labels);
+      boolean firstUp = (decision == null || !decision.sawUp) && labels.isUp();
       if (decision == null || firstUp) {
         HaReplica sender = decision == null ? observe(label, labels) : decision.sender;
         if (firstUp) {

@@ -17,8 +17,13 @@ public interface ReplicaFilter {
     /// Removes a label that is present.
     void remove(String name);
 
-    /// Removes ASCII characters from the end of a label's value.
-    void shorten(String name, int characters);
+    /// Replaces the value of a label that is present.
+    void set(String name, String value);
+
+    /// Whether it is the series `up`.
+    default boolean isUp() {
+      return value(Labels.METRIC_NAME).equals("up");
+    }
 
     /// All the labels.
     Labels decoded();

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///   covered.
 /// - A series without an `up`, such as a recorded or a federated one, is redundant while all
 ///   targets of the standby are covered.
+/// - Of a replica that sends no `up` at all, each series counts as a target of its own.
 ///
 /// Whatever is unknown counts as not covered. That stores the samples of two replicas in one
 /// series, which doubles nothing.
@@ -53,7 +54,12 @@ final class ReplicaTargets {
   /// @param labels the hash of all labels but the replica's
   /// @param ended whether it is a stale marker
   record Scrape(
-      String pair, String replica, long address, long labels, long timestamp, boolean ended) {}
+      String pair, String replica, long address, long labels, long timestamp, boolean ended) {
+    /// Whether it stands for one series of a replica without `up`.
+    boolean isSeries() {
+      return address == labels;
+    }
+  }
 
   /// The targets that have changed, and the revision from which to ask for the next changes.
   record Changes(long revision, List<Scrape> scrapes) {}
@@ -62,6 +68,9 @@ final class ReplicaTargets {
     final Map<Long, List<Target>> byAddress = new HashMap<>();
     final Map<String, Comparison> comparisons = new HashMap<>();
     final Map<String, Integer> sizes = new HashMap<>();
+
+    /// The replicas that have sent `up`, with the time of their last one.
+    final Map<String, Long> scrapers = new HashMap<>();
   }
 
   /// The result of comparing all targets of a standby.
@@ -156,6 +165,10 @@ final class ReplicaTargets {
     Target target = touch(scrape.pair(), scrape.replica(), scrape.address(), scrape.labels());
     if (target != null) {
       target.add(scrape);
+      Pair pair = pairs.get(scrape.pair());
+      if (pair != null && !scrape.isSeries()) {
+        pair.scrapers.put(scrape.replica(), target.seenNanos);
+      }
     }
     return target;
   }
@@ -169,7 +182,8 @@ final class ReplicaTargets {
         return target;
       }
     }
-    if (size >= MAX_TARGETS) {
+    // Single series must leave room for targets.
+    if (size >= (address == labels ? MAX_TARGETS / 2 : MAX_TARGETS)) {
       return null;
     }
     var target = new Target(replica, labels, now);
@@ -185,6 +199,34 @@ final class ReplicaTargets {
   private List<Target> at(String pairName, long address) {
     Pair pair = pairs.get(pairName);
     return pair == null ? List.of() : pair.byAddress.getOrDefault(address, List.of());
+  }
+
+  boolean sendsUp(String pairName, String replica) {
+    return locked(() -> {
+      Pair pair = pairs.get(pairName);
+      return pair != null && pair.scrapers.containsKey(replica);
+    });
+  }
+
+  /// The timestamp up to which the samples of one series of a standby without `up` are redundant.
+  long seriesCoveredUntil(String pair, String standby, String elected, long labels) {
+    return locked(() -> coveredUntil(new Target(standby, labels, 0), at(pair, labels), elected));
+  }
+
+  /// Whether a replica has had its targets at an address for long enough to know that neither the
+  /// owner nor a replica with a smaller name has them too. It is then of another pair.
+  boolean isAlone(String pair, String replica, String owner, long address) {
+    return locked(() -> {
+      List<Target> all = at(pair, address);
+      List<Target> own = current(all, replica);
+      for (Target target : own) {
+        if (nanos.getAsLong() - target.addedNanos <= timeout.toNanos()
+            || all.stream().anyMatch(other -> outranks(other, target, owner))) {
+          return false;
+        }
+      }
+      return !own.isEmpty();
+    });
   }
 
   /// The timestamp up to which a standby's samples with one `job` and `instance` are redundant.
@@ -233,13 +275,17 @@ final class ReplicaTargets {
   private long coveredUntil(Target target, List<Target> all, String elected) {
     long until = NEVER;
     for (Target other : all) {
-      boolean outranks =
-          other.replica.equals(elected) || other.replica.compareTo(target.replica) < 0;
-      if (other != target && other.labels == target.labels && outranks) {
+      if (outranks(other, target, elected)) {
         until = Math.max(until, overdueAt(other));
       }
     }
     return until;
+  }
+
+  private static boolean outranks(Target other, Target target, String elected) {
+    return other != target
+        && other.labels == target.labels
+        && (other.replica.equals(elected) || other.replica.compareTo(target.replica) < 0);
   }
 
   /// The timestamp up to which a standby's samples that belong to no target are redundant.
@@ -330,6 +376,7 @@ final class ReplicaTargets {
       }
     }
     pair.byAddress.values().removeIf(List::isEmpty);
+    pair.scrapers.values().removeIf(seen -> now - seen > RETENTION_NANOS);
     pair.comparisons.keySet().retainAll(pair.sizes.keySet());
   }
 

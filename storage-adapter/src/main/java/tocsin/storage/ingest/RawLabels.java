@@ -2,6 +2,8 @@ package tocsin.storage.ingest;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
@@ -23,7 +25,14 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
   /// The length at which error messages truncate text.
   private static final int SHOWN = 256;
 
-  private final byte[] bytes;
+  /// The request, then the scope's label, then the values that [#set] has added.
+  private byte[] bytes;
+
+  private int used;
+
+  /// Where each of those values begins.
+  private final Map<String, Integer> added = new HashMap<>();
+
   private int[] spans = new int[4 * 32];
 
   /// The string that last matched at each position, and its span. Consecutive series share most
@@ -43,6 +52,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
   private final int scopeNameAt;
 
   private final int scopeValueAt;
+  private final int scopeEnd;
 
   RawLabels(byte[] bytes) {
     this(bytes, Optional.empty());
@@ -63,6 +73,8 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
       bytes = Arrays.copyOf(request, request.length + label.length);
       System.arraycopy(label, 0, bytes, scopeNameAt, label.length);
     }
+    scopeEnd = bytes.length;
+    used = bytes.length;
   }
 
   void clear() {
@@ -115,7 +127,7 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
   /// Adds the scope's label if it is missing, and computes the hash. Follows the last label.
   void seal() {
     if (scope != null && scope.values().size() == 1 && value(scope.label()).isEmpty()) {
-      add(scopeNameAt, scopeValueAt - scopeNameAt, scopeValueAt, bytes.length - scopeValueAt);
+      add(scopeNameAt, scopeValueAt - scopeNameAt, scopeValueAt, scopeEnd - scopeValueAt);
     }
     long all = LabelHash.SEED;
     for (int i = 0; i < 4 * count; i += 2) {
@@ -168,9 +180,27 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
   }
 
   @Override
-  public void shorten(String name, int characters) {
-    spans[4 * indexOf(name.getBytes(StandardCharsets.UTF_8)) + 3] -= characters;
+  public void set(String name, String value) {
+    byte[] utf8 = value.getBytes(StandardCharsets.UTF_8);
+    int at = 4 * indexOf(name.getBytes(StandardCharsets.UTF_8));
+    spans[at + 2] = added.computeIfAbsent(value, _ -> append(utf8));
+    spans[at + 3] = utf8.length;
     seal();
+  }
+
+  private int append(byte[] text) {
+    if (used + text.length > bytes.length) {
+      bytes = Arrays.copyOf(bytes, used + text.length + used / 8);
+    }
+    System.arraycopy(text, 0, bytes, used, text.length);
+    used += text.length;
+    return used - text.length;
+  }
+
+  @Override
+  public boolean isUp() {
+    int at = 4 * indexOfMetricName();
+    return at >= 0 && same("up", spans[at + 2], spans[at + 3]);
   }
 
   private int indexOfMetricName() {

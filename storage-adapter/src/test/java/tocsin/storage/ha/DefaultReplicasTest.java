@@ -83,7 +83,8 @@ final class DefaultReplicasTest {
   private RemoteWriteReceiver start(String member, String peer) {
     var registry = new PrometheusRegistry();
     var peers =
-        new HaTracker.Peers(Optional.of(new Channel(member, peer)), () -> met, () -> upgraded);
+        new HaTracker.Peers(
+            Optional.of(new Channel(member, peer)), () -> met, () -> upgraded, () -> upgraded);
     var tracker =
         new HaTracker(settings, network.start(member), peers, loop, store::append, registry);
     store.joinReplicas(settings.defaultLabels(), tracker::usesDefaultLabels);
@@ -206,9 +207,9 @@ final class DefaultReplicasTest {
     rounds(
         8,
         () -> {
-          scrape(a, replica("0", "region", "eu"), "localhost");
-          scrape(a, replica("1", "region", "eu"), "localhost");
-          scrape(a, replica("1", "region", "us"), "localhost");
+          scrape(a, replica("0", "region", "eu"), "web-1");
+          scrape(a, replica("1", "region", "eu"), "web-1");
+          scrape(a, replica("1", "region", "us"), "web-1");
           send(a, replica("1", "region", "us"), "job:load:sum", now(), 1);
         });
     assertThat(values("count_over_time(up{region='us'}[1h])")).containsExactly(8.0);
@@ -222,7 +223,7 @@ final class DefaultReplicasTest {
         8,
         () -> {
           for (String name : List.of("eu-0", "eu-1", "us-0", "us-1")) {
-            scrape(a, replica(name, "region", name.substring(0, 2)), "localhost");
+            scrape(a, replica(name, "region", name.substring(0, 2)), "web-1");
           }
         });
     assertThat(values("count_over_time(up[61s])")).containsExactly(4.0, 4.0);
@@ -249,6 +250,55 @@ final class DefaultReplicasTest {
     assertThat(values("time() - timestamp(up{instance='web-2'})")).containsExactly(14.0);
   }
 
+  /// Sends a counter that rises by 1 a second from a start of the replica's own, and no `up`.
+  private void count(RemoteWriteReceiver to, String replica, String instance) {
+    double value = now() / 1000.0 + 1000 * Integer.parseInt(replica);
+    send(to, target(replica(replica), instance), "requests_total", now(), value);
+    loop.advance(Duration.ofSeconds(6));
+  }
+
+  @Test
+  void replicasWithoutUpDoNotAlternate() {
+    rounds(
+        8,
+        () -> {
+          count(a, "0", "web-1");
+          count(b, "1", "web-1");
+          send(b, target(replica("1"), "web-1"), "only_here", now(), 1);
+        });
+    assertThat(values("resets(requests_total[1h])")).containsExactly(0.0);
+    assertThat(values("count_over_time(only_here[1h])")).containsExactly(8.0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"localhost:9100", "127.0.0.1:9090", "[::1]:9100", "http://localhost/a"})
+  void eachReplicaKeepsItsOwnHostAlsoThroughAFailover(String host) {
+    Runnable both =
+        () -> {
+          count(a, "0", host);
+          count(b, "1", host);
+        };
+    rounds(4, both);
+    rounds(6, () -> count(b, "1", host));
+    rounds(4, both);
+    assertThat(values("count_over_time(requests_total[1h])")).containsExactlyInAnyOrder(8.0, 14.0);
+    assertThat(values("resets(requests_total[1h])")).containsExactly(0.0, 0.0);
+    assertThat(values("count(requests_total)")).containsExactly(1.0);
+
+    rounds(24, () -> count(b, "1", host));
+    assertThat(query("requests_total{instance='%s'}".formatted(host))).hasSize(1);
+  }
+
+  @Test
+  void theFlagsStandbyKeepsItsOwnHostToo() {
+    settings = new HaSettings("replica", List.of("cluster"), Duration.ofSeconds(30));
+    startBoth();
+    scrape(a, Labels.of("replica", "0"), "localhost:9100");
+    scrape(a, Labels.of("replica", "1"), "localhost:9100");
+    assertThat(query("up").stream().map(each -> each.labels().get("instance")))
+        .containsExactly("localhost:9100", "localhost@1:9100");
+  }
+
   @Test
   void aRestartedMemberLearnsTheTargetsFromItsPeer() {
     rounds(
@@ -268,7 +318,7 @@ final class DefaultReplicasTest {
 
   @Test
   void aSampleThatTheTwinHasOvertakenIsNoError() {
-    send(a, target(replica("0"), "web-1"), "load", now() - 9_000, 1);
+    send(a, target(replica("0"), "web-1"), "other", now() - 9_000, 1);
     send(a, target(replica("1"), "web-1"), "load", now(), 2);
     send(a, target(replica("0"), "web-1"), "load", now() - 1_000, 3);
     assertThat(values("load")).containsExactly(2.0);

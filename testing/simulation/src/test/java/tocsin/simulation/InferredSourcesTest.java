@@ -5,13 +5,16 @@ import static tocsin.simulation.ProblemSite.ROUTES;
 import static tocsin.simulation.ProblemSite.rule;
 
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.promql.value.StaleMarker;
 
@@ -250,6 +253,113 @@ final class InferredSourcesTest {
     assertThat(pingsSwitch()).isTrue();
   }
 
+  private static final Labels LAPTOP = Labels.of("__name__", "up", "job", "node", "instance", "pc");
+
+  private void nameServersBy(String label, String... names) {
+    for (String name : names) {
+      relabel(name, series -> series.without(List.of("cluster")).with(label, name));
+    }
+  }
+
+  @Test
+  void aDeadServerIsAWarningWhateverItsLabel() {
+    site = new ProblemSite(3, ROUTES, "{}", RULES + "  - {alert: Sum, expr: 'sum(up) < 0'}\n");
+    scrape("eu");
+    scrape("us");
+    nameServersBy("site", "eu", "us");
+    site.series.put(LAPTOP, 1.0);
+    assertThat(site.pass(25)).isEmpty();
+    var running = Map.copyOf(site.series);
+    site.series.keySet().removeIf(series -> series.get("site").equals("us"));
+    assertThat(site.pass(45)).containsExactly("chat +" + SILENT);
+    assertThat(site.delivered.get(SILENT).labels().get("site")).isEqualTo("us");
+    site.cluster.roll(site.cluster.time.now(), new SplittableRandom(1));
+    assertThat(site.pass(15)).isEmpty();
+    assertThat(pingsSwitch()).isTrue();
+    site.series.putAll(running);
+    assertThat(site.pass(15)).containsExactly("chat -" + SILENT);
+    assertThat(resolvedDisks()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"host", "replica", "namespace", "team", "zone"})
+  void aLabelOfTargetsIsNoServer(String label) {
+    site = new ProblemSite(1, ROUTES, "{}", RULES.replace("full > 0", "up == 0"));
+    for (int i = 0; i < 4; i++) {
+      // A team has jobs of its own, and a zone's targets end with stale markers.
+      String value = "v" + (label.equals("host") ? i : i / 2);
+      String job = label.equals("team") ? value : "node";
+      site.series.put(LAPTOP.with("job", job).with("instance", "i" + i).with(label, value), 1.0);
+    }
+    site.pass(7);
+    if (label.equals("zone")) {
+      site.series.replaceAll(
+          (series, up) -> series.get(label).equals("v0") ? StaleMarker.VALUE : up);
+      site.pass(1);
+    }
+    site.series.keySet().removeIf(series -> series.get(label).equals("v0"));
+    assertThat(site.pass(20)).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster,pager", "region,chat"})
+  void aLaptopHidesNoDeathAndKeepsNoWatchdogAlive(String label, String receiver) {
+    site = new ProblemSite(1, ROUTES, "{}", RULES);
+    scrape("eu");
+    nameServersBy(label, "eu");
+    site.pass(7);
+    site.series.put(LAPTOP, 1.0);
+    assertThat(site.pass(7)).isEmpty();
+    site.series.keySet().retainAll(List.of(LAPTOP));
+    assertThat(site.pass(12)).containsExactly(receiver + " +" + SILENT);
+    assertThat(pingsSwitch()).isFalse();
+    assertThat(resolvedDisks()).isEmpty();
+  }
+
+  @Test
+  void aServerWithoutLabelsKeepsTheWatchdogAlive() {
+    start(1, ROUTES, RULES, "eu");
+    site.series.put(LAPTOP, 1.0);
+    site.series.put(LAPTOP.with("__name__", "full"), 0.0);
+    site.pass(3);
+    site.stopScraping("eu");
+    assertThat(site.pass(12)).containsExactly("chat +" + SILENT);
+    assertThat(pingsSwitch()).isTrue();
+  }
+
+  @Test
+  void alertsKeepTheirServersLabelsBesideALaptopAndAcrossARestart() {
+    start(1, ROUTES, RULES, "eu");
+    site.series.put(LAPTOP, 1.0);
+    site.pass(70);
+    site.downtime(1);
+    site.reload(
+        ROUTES,
+        "{}",
+        RULES
+            + """
+              - {alert: Sum, expr: 'sum(full) > 0', labels: {severity: critical}}
+              - {alert: Absent, expr: absent(other), labels: {severity: critical}}
+              - {alert: All, expr: 'sum(up) > 0', labels: {severity: critical}}
+            """);
+    site.pass(5);
+    assertThat(
+            Stream.of("Sum", "Absent", "All")
+                .map(name -> site.delivered.get(name).labels().get("cluster")))
+        .containsExactly("eu", "eu", "");
+  }
+
+  @Test
+  void aLabelOfOneJobIsNotGivenToItsAlerts() {
+    site = new ProblemSite(1, ROUTES, "{}", rule("Sum", "sum(full) > 0"));
+    scrape("eu");
+    relabel("eu", series -> series.with("team", "shop"));
+    site.series.put(LAPTOP.with("cluster", "eu"), 1.0);
+    site.pass(7);
+    assertThat(site.delivered.get("Sum").labels())
+        .isEqualTo(Labels.of("alertname", "Sum", "cluster", "eu", "severity", "critical"));
+  }
+
   @Test
   void aServerWithEquallyNamedTargetsHidesNoDeath() {
     start(1, ROUTES, RULES, "eu");
@@ -323,10 +433,10 @@ final class InferredSourcesTest {
     start(1, ROUTES, rules, "eu");
     relabel("eu", series -> series.with("region", "west"));
     assertThat(site.pass(25)).isEmpty();
-    site.series.put(
-        Labels.of(
-            "__name__", "up", "cluster", "eu", "region", "east", "job", "db", "instance", "a"),
-        1.0);
+    Labels east = Labels.of("cluster", "eu", "region", "east", "job", "db", "instance", "a");
+    site.series.put(east.with("__name__", "up"), 1.0);
+    assertThat(site.pass(25)).as("while no join reads the new target").isEmpty();
+    site.series.put(east.with("__name__", "full"), 1.0);
     assertThat(site.pass(25)).containsExactly("chat +" + MERGED);
     assertThat(site.delivered.get(MERGED).annotations().get("summary"))
         .contains("the same region", "(Share)");

@@ -202,6 +202,26 @@ final class OneSourceTest {
     assertThat(last.get("Slow").labels()).isEqualTo(EU.with("alertname", "Slow"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"eu-west", ""})
+  void anExternalLabelChangesAndChangesBack(String value) {
+    addTargets(EU, "web-1", "web-2");
+    begin("{}");
+    targets.replaceAll(target -> target.with("cluster", value));
+    pass(7);
+    targets.replaceAll(target -> target.with("cluster", "eu"));
+    assertThatNothingFlapped();
+  }
+
+  @Test
+  void aSecondServerWithEquallyNamedTargetsIsNoRename() {
+    addTargets(EU, "web-1", "web-2");
+    begin("{}");
+    addTargets(Labels.of("cluster", "us"), "web-1", "web-2");
+    pass(3);
+    assertThat(news).contains("+Twice", "+Target").noneMatch(each -> each.startsWith("-"));
+  }
+
   @Test
   void aSecondServer() {
     addTargets(EU, "web-1", "web-2");

@@ -29,6 +29,9 @@ final class SenderProblemsTest {
   private static final String REFUSED = "TocsinAlertsRefused";
   private static final String STOPPED = "TocsinSamplesStopped";
 
+  private static final Labels SHARD =
+      Labels.of("__name__", "up", "cluster", "eu", "job", "node", "instance", "other");
+
   private ProblemSite site;
 
   @AfterEach
@@ -46,8 +49,8 @@ final class SenderProblemsTest {
     site = new ProblemSite(members, ROUTES, own, rule("DiskFull", "full > 0"));
     site.scrape("us", "up");
     if (own.equals("{}")) {
-      // One target without `cluster` makes all senders one source.
-      site.series.put(Labels.of("__name__", "up", "job", "stray", "instance", "a"), 1.0);
+      // Another shard has the same labels, so the source goes on.
+      site.series.put(SHARD, 1.0);
     }
     scrapeEu();
     site.pass(4);
@@ -55,6 +58,10 @@ final class SenderProblemsTest {
 
   private String reportedAs() {
     return site.delivered.containsKey(EXPIRED) ? EXPIRED : STOPPED;
+  }
+
+  private void stopEu() {
+    site.series.keySet().removeIf(labels -> labels.get("instance").startsWith("eu"));
   }
 
   private void scrapeEu() {
@@ -237,7 +244,7 @@ final class SenderProblemsTest {
   @Test
   void oneDeadSenderOfTwoIsReportedUntilItIsBack() {
     twoSites(3, "{}");
-    site.stopScraping("eu");
+    stopEu();
     assertThat(site.pass(15)).containsExactly("chat +" + STOPPED);
     assertThat(site.delivered.get(STOPPED).labels().get("cluster")).isEqualTo("eu");
     assertThat(site.pass(90)).isEmpty();
@@ -249,8 +256,7 @@ final class SenderProblemsTest {
   void aDeadShardIsReportedAcrossARestartUntilItIsRetired() {
     twoSites(1, "evaluation: {per_source: [{file: rules.yml, labels: [cluster]}]}");
     site.stopScraping("eu");
-    site.series.put(
-        Labels.of("__name__", "up", "cluster", "eu", "job", "node", "instance", "other"), 1.0);
+    site.series.put(SHARD, 1.0);
     assertThat(site.pass(90)).containsExactly("chat +" + STOPPED);
     site.downtime(0);
     assertThat(site.pass(20)).isEmpty();
@@ -266,9 +272,9 @@ final class SenderProblemsTest {
       case "stale markers", "recovered" -> {
         double last = how.equals("recovered") ? 0 : StaleMarker.VALUE;
         site.series.replaceAll(
-            (labels, value) -> labels.get("cluster").equals("eu") ? last : value);
+            (labels, value) -> labels.get("instance").startsWith("eu") ? last : value);
         site.pass(1);
-        site.stopScraping("eu");
+        stopEu();
       }
       case "one target" ->
           site.series.keySet().removeIf(labels -> labels.get("instance").equals("eu1"));
@@ -288,7 +294,7 @@ final class SenderProblemsTest {
     site.posted.add(WATCHDOG);
     site.pass(4);
     site.posted.clear();
-    site.stopScraping("eu");
+    stopEu();
     assertThat(site.pass(70)).filteredOn(each -> each.contains("+")).hasSize(1);
 
     site.retire(own.equals("{}") ? reportedAs() : "TocsinSourceSilent");

@@ -26,20 +26,7 @@ public final class Expressions {
 
   /// The direct operands. A range selector has none.
   public static List<Expr> operands(Expr expr) {
-    return switch (expr) {
-      case Expr.Binary binary -> List.of(binary.left(), binary.right());
-      case Expr.Call call -> call.arguments();
-      case Expr.Aggregate aggregate ->
-          Stream.concat(Stream.of(aggregate.operand()), aggregate.parameter().stream()).toList();
-      case Expr.Subquery subquery -> List.of(subquery.inner());
-      case Expr.Unary unary -> List.of(unary.inner());
-      case Expr.Parenthesized group -> List.of(group.inner());
-      case Expr.VectorSelector _,
-          Expr.MatrixSelector _,
-          Expr.NumberLiteral _,
-          Expr.StringLiteral _ ->
-          List.of();
-    };
+    return Expr.operands(expr);
   }
 
   /// An expression and everything in it, outermost first.

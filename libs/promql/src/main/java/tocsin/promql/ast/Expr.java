@@ -2,6 +2,7 @@ package tocsin.promql.ast;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Matcher;
 
@@ -12,6 +13,24 @@ public sealed interface Expr {
 
   /// The result type.
   ValueType type();
+
+  /// The direct operands. A range selector has none.
+  static List<Expr> operands(Expr expr) {
+    return switch (expr) {
+      case Expr.Binary binary -> List.of(binary.left(), binary.right());
+      case Expr.Call call -> call.arguments();
+      case Expr.Aggregate aggregate ->
+          Stream.concat(Stream.of(aggregate.operand()), aggregate.parameter().stream()).toList();
+      case Expr.Subquery subquery -> List.of(subquery.inner());
+      case Expr.Unary unary -> List.of(unary.inner());
+      case Expr.Parenthesized group -> List.of(group.inner());
+      case Expr.VectorSelector _,
+          Expr.MatrixSelector _,
+          Expr.NumberLiteral _,
+          Expr.StringLiteral _ ->
+          List.of();
+    };
+  }
 
   /// A number; `duration` when it was written as one.
   record NumberLiteral(double value, boolean duration, int position) implements Expr {

@@ -5,11 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import tocsin.labels.Labels;
 import tocsin.promql.HiddenLabels;
+import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.window.RangeFunction;
 
@@ -17,7 +18,7 @@ import tocsin.promql.window.RangeFunction;
 final class Compiler {
   private final SeriesSource source;
   private final PlanCaches caches;
-  private final Labels constant;
+  private final ConstantLabels constant;
   private final EngineOptions options;
   private final EngineMetrics metrics;
   private final @Nullable Sharing sharing;
@@ -28,7 +29,7 @@ final class Compiler {
 
   Compiler(
       PlanCaches caches,
-      Labels constant,
+      ConstantLabels constant,
       EngineOptions options,
       EngineMetrics metrics,
       @Nullable Sharing sharing,
@@ -60,7 +61,7 @@ final class Compiler {
   }
 
   /// The labels that joins and groupings ignore.
-  Labels constant() {
+  ConstantLabels constant() {
     return constant;
   }
 
@@ -116,7 +117,8 @@ final class Compiler {
           read.forEach(each -> each.verify(run));
           return result;
         };
-    return sharing.share(key, verified, metrics);
+    // Each rule has its own constant labels.
+    return sharing.share(key + constant.all(), verified, metrics);
   }
 
   private VectorNode wrapped(Expr expr) {
@@ -211,10 +213,15 @@ final class Compiler {
 
   private VectorNode aggregate(Expr.Aggregate aggregate) {
     VectorNode operand = vector(aggregate.operand());
+    Aggregator aggregator = aggregate.aggregator();
+    if (!aggregator.selects() && aggregator != Aggregator.MIN && aggregator != Aggregator.MAX) {
+      operand =
+          OneReplica.of(operand, !aggregate.grouping().without(), aggregate.grouping().labels());
+    }
     Expr parameter = aggregate.parameter().orElse(null);
     boolean number = parameter != null && parameter.type() == ValueType.SCALAR;
     return new AggregateNode(
-        aggregate, operand, number && parameter != null ? scalar(parameter) : null, constant);
+        aggregate, operand, number && parameter != null ? scalar(parameter) : null, constant.all());
   }
 
   private VectorNode binary(Expr.Binary binary) {
@@ -233,9 +240,17 @@ final class Compiler {
     boolean onlyTotals = findsResets && operator != Operator.ADD && operator != Operator.SUB;
     VectorNode left = vector(binary.left(), onlyTotals);
     VectorNode right = vector(binary.right(), onlyTotals);
-    return SetJoin.handles(operator)
-        ? new SetJoin(binary, left, right, constant)
-        : new Joins.OfVectors(binary, left, right, delayed(), constant);
+    if (SetJoin.handles(operator)) {
+      return new SetJoin(binary, left, right, constant.all());
+    }
+    Expr.Matching matching = binary.matching();
+    if (matching.cardinality() != Expr.Cardinality.MANY_TO_ONE) {
+      left = OneReplica.of(left, matching.on(), matching.labels());
+    }
+    if (matching.cardinality() != Expr.Cardinality.ONE_TO_MANY) {
+      right = OneReplica.of(right, matching.on(), matching.labels());
+    }
+    return new Joins.OfVectors(binary, left, right, delayed(), constant.all());
   }
 
   /// Compiles a range function.

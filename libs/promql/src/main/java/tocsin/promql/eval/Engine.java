@@ -3,7 +3,6 @@ package tocsin.promql.eval;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -19,6 +18,7 @@ import tocsin.promql.ConstantLabelFinder;
 import tocsin.promql.HiddenLabels;
 import tocsin.promql.JoinedByConstantLabels;
 import tocsin.promql.PartitionedSource;
+import tocsin.promql.QueryTargets;
 import tocsin.promql.ScopedSelectors;
 import tocsin.promql.ScopedSource;
 import tocsin.promql.SourceSeries;
@@ -121,16 +121,13 @@ public final class Engine {
     return constants == null ? null : constants.confinedTo(scope);
   }
 
-  /// The labels that it ignores at a time. Blocks.
-  ///
-  /// @throws SourceException if the storage fails
-  public ConstantLabels constantLabels(long atMillis) throws SourceException {
-    return constants == null ? ConstantLabels.NONE : constants.at(atMillis);
+  /// Null for plain PromQL.
+  @Nullable QueryTargets targetsOf(Expr query) {
+    return constants == null ? null : new QueryTargets(constants, source, query, this::parse);
   }
 
-  /// The expressions that record a metric; empty if no rule writes it, or in plain PromQL.
-  public Optional<List<String>> recordersOf(String metric) {
-    return Optional.ofNullable(constants).map(finder -> finder.settings().recorded().get(metric));
+  private boolean isRecorded(String metric) {
+    return constants != null && constants.settings().recorded().containsKey(metric);
   }
 
   /// A view of this engine that reads only the series in a scope. It shares all limits.
@@ -396,12 +393,11 @@ public final class Engine {
     return new Prepared(this, query, parse(query), sharing);
   }
 
-  Plan plan(Expr expr, Labels constant, @Nullable Sharing sharing) {
+  Plan plan(Expr expr, ConstantLabels constant, @Nullable Sharing sharing) {
     SeriesSource joined =
-        constant.isEmpty()
+        constant.readsLike(ConstantLabels.NONE)
             ? source
-            : new JoinedByConstantLabels(
-                source, constant, metric -> recordersOf(metric).isPresent());
+            : new JoinedByConstantLabels(source, constant, this::isRecorded);
     return new Plan(
         expr,
         new Compiler(
@@ -512,9 +508,9 @@ public final class Engine {
     Duration lookback = queryOptions.lookback();
     long millis = (lookback == null ? options.lookback() : lookback).toMillis();
     var run = new Run(time, millis, budget, notes, queryOptions.view());
-    Labels constant;
+    ConstantLabels constant;
     try {
-      constant = constantLabels(time.end()).all();
+      constant = prepared.constantLabels(time.end());
     } catch (SourceException e) {
       throw CachedSelector.failure(e);
     }

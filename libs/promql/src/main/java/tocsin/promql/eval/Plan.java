@@ -11,6 +11,7 @@ import tocsin.promql.eval.Result.Sample;
 import tocsin.promql.eval.Result.Series;
 import tocsin.promql.eval.Result.Value;
 import tocsin.promql.parse.ParseException;
+import tocsin.promql.source.ConstantLabels;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.window.ExtendedRanges;
 
@@ -26,7 +27,7 @@ final class Plan implements AutoCloseable {
 
   private final MemoryLease retained;
   private final PlanCaches caches;
-  private final Labels constant;
+  private final ConstantLabels constant;
   private long peakSeries;
   private int unusedEvaluations;
   private final Expr expr;
@@ -64,8 +65,8 @@ final class Plan implements AutoCloseable {
   }
 
   /// Whether it was compiled for these constant labels.
-  boolean isFor(Labels constantLabels) {
-    return constant.equals(constantLabels);
+  boolean isFor(ConstantLabels constantLabels) {
+    return constant.readsLike(constantLabels);
   }
 
   /// Reserves what an evaluation left in the plan, and returns whether to keep it. A plan whose

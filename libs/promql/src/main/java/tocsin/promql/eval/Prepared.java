@@ -5,9 +5,12 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
+import tocsin.promql.QueryTargets;
 import tocsin.promql.SourceSeries;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
+import tocsin.promql.source.ConstantLabels;
+import tocsin.promql.source.SourceException;
 
 /// A compiled query for repeated evaluation. It caches selections, groups and join tables until the
 /// set of series changes. Thread-safe; concurrent evaluations use separate caches.
@@ -16,6 +19,7 @@ public final class Prepared implements AutoCloseable {
   private final String text;
   private final Expr expr;
   private final @Nullable Sharing sharing;
+  private final @Nullable QueryTargets targets;
   private final AtomicReference<@Nullable Plan> idle = new AtomicReference<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -24,6 +28,7 @@ public final class Prepared implements AutoCloseable {
     this.text = text;
     this.expr = expr;
     this.sharing = sharing;
+    this.targets = engine.targetsOf(expr);
   }
 
   /// The query as it was written.
@@ -47,6 +52,31 @@ public final class Prepared implements AutoCloseable {
     return engine;
   }
 
+  /// The labels that its joins and groupings ignore at a time. Blocks.
+  ///
+  /// @throws SourceException if the storage fails
+  public ConstantLabels constantLabels(long atMillis) throws SourceException {
+    if (targets == null) {
+      return ConstantLabels.NONE;
+    }
+    try {
+      return targets.at(atMillis);
+    } finally {
+      if (closed.get()) {
+        targets.close();
+      }
+    }
+  }
+
+  /// Those of them that its alerts get. Blocks.
+  ///
+  /// @throws SourceException if the storage fails
+  public Labels inheritedLabels(long atMillis) throws SourceException {
+    return targets == null
+        ? Labels.EMPTY
+        : targets.inherited(constantLabels(atMillis).external(), atMillis);
+  }
+
   /// Evaluates at an instant.
   ///
   /// @throws QueryException if evaluation fails
@@ -67,7 +97,7 @@ public final class Prepared implements AutoCloseable {
   }
 
   /// Lends the plan to one evaluation.
-  <T> T with(Budget budget, Labels constant, Function<Plan, T> evaluation) {
+  <T> T with(Budget budget, ConstantLabels constant, Function<Plan, T> evaluation) {
     Plan plan = idle.getAndSet(null);
     if (plan != null && !plan.isFor(constant)) {
       plan.close();
@@ -101,5 +131,8 @@ public final class Prepared implements AutoCloseable {
   public void close() {
     closed.set(true);
     closeIdle();
+    if (targets != null) {
+      targets.close();
+    }
   }
 }

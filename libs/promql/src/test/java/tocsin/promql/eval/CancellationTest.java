@@ -18,6 +18,7 @@ import tocsin.promql.eval.Engine.QueryOptions;
 import tocsin.promql.eval.QueryException.Kind;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.source.ConstantLabels;
 
 /// Every phase of a query checks for cancellation often enough. The tests count checks, not time.
 final class CancellationTest {
@@ -68,7 +69,7 @@ final class CancellationTest {
     var compiler =
         new Compiler(
             new PlanCaches(MEMORY, Engine.Limits.SERVER.plans()),
-            Labels.EMPTY,
+            ConstantLabels.NONE,
             EngineOptions.SCRIPTS,
             metrics,
             null,

@@ -21,6 +21,7 @@ import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.storage.ha.HaTracker;
+import tocsin.storage.ha.SharedRequests;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.RemoteWriteReceiver;
 import tocsin.storage.local.LocalStore;
@@ -63,7 +64,8 @@ public final class SampleIngestion implements SampleCoverage {
         new HaTracker.Peers(
             mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK),
             () -> settled,
-            mesh::peersHaveSourceDefaults);
+            mesh::peersHaveSourceDefaults,
+            () -> true);
     pairs =
         loop.ask(() ->
                 new HaTracker(
@@ -213,5 +215,10 @@ public final class SampleIngestion implements SampleCoverage {
         .addKeyValue("to", to)
         .addKeyValue("series", series)
         .log("Samples deleted");
+  }
+
+  /// Which jobs have come in the same requests.
+  public SharedRequests sharedRequests() {
+    return pairs.sharedRequests();
   }
 }

@@ -146,7 +146,7 @@ record LabelFlow(Selected selected) {
   private static List<Expr> operands(Expr expr) {
     return expr instanceof Expr.MatrixSelector matrix
         ? List.of(matrix.selector())
-        : Expressions.operands(expr);
+        : Expr.operands(expr);
   }
 
   private static Set<Labels> map(Set<Labels> series, UnaryOperator<Labels> change) {

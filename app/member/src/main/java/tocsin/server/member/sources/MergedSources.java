@@ -18,11 +18,12 @@ import tocsin.config.settings.PerSource;
 import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.problem.Absence;
-import tocsin.problem.Absences;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
+import tocsin.promql.ConstantLabelFinder;
+import tocsin.promql.QueryTargets;
 import tocsin.promql.SourceSeries;
+import tocsin.promql.ast.Expr;
 import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.promql.source.SeriesSource;
@@ -42,19 +43,9 @@ final class MergedSources {
   /// The series of a selector are those from this time before now.
   private static final Duration WINDOW = Duration.ofHours(1);
 
-  /// Until a new server has scraped its second target, all labels of the first are constant.
-  private static final Duration SETTLED = Duration.ofMinutes(2);
-
-  private static final String LABEL = "label";
-
   private final SeriesSource store;
   private final ParserOptions syntax;
-
-  /// Remembers the labels that are no longer constant, for longer than the samples that show it.
-  private final Absences absences;
-
-  private final Map<String, Instant> constantSince = new HashMap<>();
-  private final Map<String, Instant> lastConstant = new HashMap<>();
+  private final ConstantLabelFinder constants;
 
   /// A rule stays here while its series come and go.
   private final Set<Rule> merging = new HashSet<>();
@@ -68,10 +59,10 @@ final class MergedSources {
   /// @param labels those that are no longer constant
   private record Question(Set<Rule> rules, Set<Labels> sources, Set<String> labels) {}
 
-  MergedSources(SeriesSource store, ParserOptions syntax, Absences absences) {
+  MergedSources(SeriesSource store, ParserOptions syntax, ConstantLabelFinder constants) {
     this.store = store;
     this.syntax = syntax;
-    this.absences = absences;
+    this.constants = constants;
   }
 
   /// Blocks.
@@ -84,34 +75,20 @@ final class MergedSources {
       return Optional.empty();
     }
     var sources = new TreeSet<>(senders.recent());
-    silent.stream().filter(senders.known()::contains).forEach(sources::add);
-    Set<String> labels = noLongerConstant(senders, now);
+    if (!sources.isEmpty()) {
+      Set<String> names = sources.first().toMap().keySet();
+      silent.stream().filter(each -> each.toMap().keySet().equals(names)).forEach(sources::add);
+    }
+    Set<String> labels = senders.varying();
     Set<Rule> rules = sources.size() > 1 || !labels.isEmpty() ? undecided(config) : Set.of();
     var question = new Question(rules, sources, labels);
     if (!asked.equals(Optional.of(question))
         || Duration.between(searchedAt, now).abs().compareTo(PAUSE) >= 0) {
       search(question, now);
-      remember(now);
       asked = Optional.of(question);
       searchedAt = now;
     }
     return problem(sources);
-  }
-
-  private Set<String> noLongerConstant(InferredSources.Result senders, Instant now) {
-    constantSince.keySet().retainAll(senders.constant());
-    for (String name : senders.constant()) {
-      if (!constantSince.computeIfAbsent(name, _ -> now).plus(SETTLED).isAfter(now)) {
-        lastConstant.put(name, now);
-      }
-    }
-    lastConstant.values().removeIf(now.minus(WINDOW)::isAfter);
-    var labels = new TreeSet<>(lastConstant.keySet());
-    absences
-        .open(ProblemKind.SOURCES_MERGED)
-        .forEach(each -> labels.add(each.subject().get(LABEL)));
-    labels.retainAll(senders.varying());
-    return labels;
   }
 
   /// The server's own rules on the embedded store whose files have no entry in `per_source`.
@@ -152,13 +129,20 @@ final class MergedSources {
       Set<Rule> found = relying.computeIfAbsent(label, _ -> new HashSet<>());
       found.retainAll(question.rules());
       for (Rule rule : question.rules()) {
-        if (!found.contains(rule)
-            && flow.reliesOn(Parser.parse(rule.expression(), syntax), label)) {
+        Expr expr = Parser.parse(rule.expression(), syntax);
+        if (!found.contains(rule) && flow.reliesOn(expr, label) && !isConstant(label, expr, now)) {
           found.add(rule);
         }
       }
     }
     relying.values().removeIf(Set::isEmpty);
+  }
+
+  private boolean isConstant(String label, Expr expr, Instant now) throws SourceException {
+    try (var targets =
+        new QueryTargets(constants, store, expr, text -> Parser.parse(text, syntax))) {
+      return targets.at(now.toEpochMilli()).all().has(label);
+    }
   }
 
   /// Leaves out the values that are no source's, such as an exporter's own.
@@ -187,24 +171,6 @@ final class MergedSources {
       }
     }
     return found;
-  }
-
-  private void remember(Instant now) {
-    var added = new HashSet<>(relying.keySet());
-    for (Absence absence : absences.open(ProblemKind.SOURCES_MERGED)) {
-      if (!added.remove(absence.subject().get(LABEL))) {
-        absences.end(absence);
-      }
-    }
-    for (String label : added) {
-      absences.add(
-          Absence.of(
-              ProblemKind.SOURCES_MERGED,
-              Labels.of(LABEL, label),
-              now,
-              Labels.EMPTY,
-              "The label " + label + " is no longer constant"));
-    }
   }
 
   private Optional<Problem> problem(Set<Labels> sources) {

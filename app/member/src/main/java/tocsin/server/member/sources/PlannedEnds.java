@@ -2,21 +2,23 @@ package tocsin.server.member.sources;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.SourceSeries;
 import tocsin.promql.source.SeriesSource;
-import tocsin.promql.source.SeriesSource.Series;
 import tocsin.promql.source.SourceException;
-import tocsin.promql.value.SampleBuffer;
-import tocsin.promql.value.StaleMarker;
+import tocsin.storage.ha.SharedRequests;
 
-/// Finds out whether a source that has stopped is gone on purpose. Not thread-safe.
+/// Finds out whether targets that have stopped are gone on purpose. Not thread-safe.
 final class PlannedEnds {
   /// A source's targets are those with an `up` in this time before its last sample.
   private static final long LAST_SCRAPES = Duration.ofMinutes(5).toMillis();
@@ -30,11 +32,14 @@ final class PlannedEnds {
   /// Targets are looked for under other labels for this long after their last sample.
   private static final long RENAMING = Duration.ofDays(1).toMillis();
 
+  /// A target that is scraped this long after another's last sample has outlived it. Until twice
+  /// that time has passed, half of the time is enough.
+  private static final long OUTLIVING = Duration.ofMinutes(5).toMillis();
+
   /// The pause between two searches is the length of the silence, divided by this.
   private static final int PAUSE_SHARE = 10;
 
   private final SeriesSource store;
-  private final SampleBuffer buffer = new SampleBuffer();
   private final Map<Labels, Answer> answers = new HashMap<>();
 
   /// How a source has ended.
@@ -43,7 +48,10 @@ final class PlannedEnds {
     /// All its targets have ended with stale markers.
     REMOVED,
     /// Most of its targets have begun in another source.
-    RENAMED
+    RENAMED,
+    /// Its jobs have been removed from a server that goes on, which writes no stale markers for
+    /// them.
+    JOBS_REMOVED
   }
 
   private record Answer(Instant lastSample, Instant next, End end) {}
@@ -62,14 +70,10 @@ final class PlannedEnds {
     Answer known = answers.get(source);
     if (known != null
         && known.lastSample().equals(lastSample)
-        && (known.end() != End.UNEXPLAINED || now.isBefore(known.next()))) {
+        && (isFinal(known) || now.isBefore(known.next()))) {
       return known.end();
     }
-    long last = lastSample.toEpochMilli();
-    End end;
-    try (SeriesSource.Selector up = store.prepare(List.of(SourceActivity.UP))) {
-      end = search(up, source, last, Math.min(now.toEpochMilli(), last + RENAMING));
-    }
+    End end = search(target -> SourceSeries.hasLabels(target, source), lastSample, now);
     answers.put(
         source,
         new Answer(
@@ -77,43 +81,87 @@ final class PlannedEnds {
     return end;
   }
 
-  private End search(SeriesSource.Selector up, Labels source, long last, long until)
-      throws SourceException {
-    var unfinished = new HashSet<Labels>();
-    boolean hasTargets = false;
-    long overlap = 0;
-    for (Series series : up.select(last - LAST_SCRAPES, last).series()) {
-      if (SourceSeries.hasLabels(series.labels(), source)
-          && hasSample(series, last - LAST_SCRAPES, last)) {
-        hasTargets = true;
-        if (!StaleMarker.is(buffer.value(0))) {
-          unfinished.add(ExporterLabels.targetOf(series.labels()));
-        }
-        // Two sites with equally named targets may have begun together, a moment ago.
-        if (hasSample(series, last - ABSENT, last - LAST_SCRAPES)) {
-          overlap = OVERLAP;
-        }
-      }
-    }
-    if (unfinished.isEmpty()) {
-      return hasTargets ? End.REMOVED : End.UNEXPLAINED;
-    }
-    var returned = new HashSet<Labels>();
-    for (Series series : up.select(last, until).series()) {
-      Labels target = ExporterLabels.targetOf(series.labels());
-      if (unfinished.contains(target)
-          && !SourceSeries.hasLabels(series.labels(), source)
-          && hasSample(series, last, until)
-          && !hasSample(series, last - ABSENT, last - overlap - 1)) {
-        returned.add(target);
-      }
-    }
-    return 2 * returned.size() > unfinished.size() ? End.RENAMED : End.UNEXPLAINED;
+  private static boolean isFinal(Answer answer) {
+    return answer.end() == End.JOBS_REMOVED
+        ? answer.next().isAfter(answer.lastSample().plusMillis(2 * OUTLIVING))
+        : answer.end() != End.UNEXPLAINED;
   }
 
-  private boolean hasSample(Series series, long from, long to) throws SourceException {
-    buffer.clear();
-    series.last(from, to, buffer);
-    return buffer.size() > 0;
+  /// How the targets with some labels have ended. Blocks.
+  End search(Predicate<Labels> isOwn, Instant lastSample, Instant now) throws SourceException {
+    long last = lastSample.toEpochMilli();
+    long until = Math.min(now.toEpochMilli(), last + RENAMING);
+    try (SeriesSource.Selector up = store.prepare(List.of(SourceActivity.UP))) {
+      List<ScrapedTarget> all = ScrapedTarget.read(up, last - ABSENT, until);
+      List<ScrapedTarget> own =
+          all.stream()
+              .filter(each -> isOwn.test(each.labels()) && each.last() > last - LAST_SCRAPES)
+              .toList();
+      List<ScrapedTarget> unfinished = own.stream().filter(each -> !each.hasEnded()).toList();
+      if (unfinished.isEmpty()) {
+        return own.isEmpty() ? End.UNEXPLAINED : End.REMOVED;
+      }
+      if (isRenamed(unfinished, all, isOwn, last)) {
+        return End.RENAMED;
+      }
+      return areJobsRemoved(unfinished, all, last, until) ? End.JOBS_REMOVED : End.UNEXPLAINED;
+    }
+  }
+
+  private static boolean isRenamed(
+      List<ScrapedTarget> stopped, List<ScrapedTarget> all, Predicate<Labels> isOwn, long last)
+      throws SourceException {
+    var addresses = new HashSet<Labels>();
+    long overlap = 0;
+    for (ScrapedTarget target : stopped) {
+      addresses.add(ExporterLabels.targetOf(target.labels()));
+      // Two sites with equally named targets may have begun together, a moment ago.
+      if (overlap == 0 && target.hasSample(last - ABSENT, last - LAST_SCRAPES)) {
+        overlap = OVERLAP;
+      }
+    }
+    var returned = new HashSet<Labels>();
+    for (ScrapedTarget other : all) {
+      Labels address = ExporterLabels.targetOf(other.labels());
+      if (addresses.contains(address)
+          && !isOwn.test(other.labels())
+          && other.last() > last
+          && !other.hasSample(last - ABSENT, last - overlap - 1)) {
+        returned.add(address);
+      }
+    }
+    return 2 * returned.size() > addresses.size();
+  }
+
+  /// A relay may put the targets of two servers into one request. So it is not enough that the
+  /// stopped targets shared one with a living target: no job that stopped with them may go on.
+  private boolean areJobsRemoved(
+      List<ScrapedTarget> stopped, List<ScrapedTarget> all, long last, long now)
+      throws SourceException {
+    Set<Labels> own = stopped.stream().map(PlannedEnds::jobOf).collect(Collectors.toSet());
+    Set<Labels> companions =
+        SenderFacts.companions(store, own, last - Sources.MEMORY.toMillis(), now);
+    long after = last + Math.min(OUTLIVING, (now - last) / 2);
+    var stoppedJobs = new HashSet<String>();
+    var livingJobs = new HashSet<String>();
+    boolean serverLives = false;
+    for (ScrapedTarget target : all) {
+      boolean isCompanion = companions.contains(jobOf(target));
+      if (target.hasEnded()) {
+        continue;
+      }
+      if (target.last() > after) {
+        livingJobs.add(target.job());
+        serverLives |= isCompanion;
+      } else if (isCompanion && Math.abs(target.last() - last) <= target.interval()) {
+        stoppedJobs.add(target.job());
+      }
+    }
+    stopped.forEach(target -> stoppedJobs.add(target.job()));
+    return serverLives && Collections.disjoint(stoppedJobs, livingJobs);
+  }
+
+  private static Labels jobOf(ScrapedTarget target) {
+    return SharedRequests.jobOf(target.labels()::get);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
@@ -28,6 +29,11 @@ final class Silences {
 
   List<Silence> current() {
     return current;
+  }
+
+  /// The sources whose alarms have fired in the last day.
+  Set<Labels> alarmed() {
+    return lastAlarm.keySet();
   }
 
   void update(Map<Labels, Status> statuses, SilentSourceAlerts alerts, Instant now) {

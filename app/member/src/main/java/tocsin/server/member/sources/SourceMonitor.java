@@ -86,12 +86,14 @@ final class SourceMonitor {
 
   /// What one check knows of this member.
   ///
+  /// @param targets those that were scraped recently
   /// @param completeSince its [SampleCoverage]
   /// @param peersAgree whether all members have the same rule groups; it may block
   record Situation(
       Configuration config,
       Sources.Found found,
       Set<Labels> inferred,
+      List<ScrapedTarget> targets,
       boolean isInMajority,
       long completeSince,
       BooleanSupplier peersAgree,
@@ -190,13 +192,26 @@ final class SourceMonitor {
     Instant minute = at.now().truncatedTo(ChronoUnit.MINUTES).plusSeconds(60);
     for (var each : statuses.entrySet()) {
       if (each.getValue().liveness() == Liveness.ALIVE
-          && readers.isRead(each.getKey(), minute, at)) {
+          && (each.getKey().isEmpty()
+              ? readers.readsTargetOutside(stoppedBesides(List.of()), at)
+              : readers.isRead(each.getKey(), minute, at))) {
         return Liveness.ALIVE;
       }
     }
     return overdue.stream().allMatch(each -> each.liveness() == Liveness.DEAD)
         ? Liveness.DEAD
         : Liveness.UNKNOWN;
+  }
+
+  /// Some sources, and those that were overdue or retired at the last check.
+  private Set<Labels> stoppedBesides(List<Labels> sources) {
+    var stopped = new HashSet<>(sources);
+    statuses.forEach((source, status) -> {
+      if (!source.isEmpty() && (status.isOverdue() || status.liveness() == Liveness.DEAD)) {
+        stopped.add(source);
+      }
+    });
+    return stopped;
   }
 
   private void endAbsences() {
@@ -243,9 +258,11 @@ final class SourceMonitor {
   private void follow(Situation at) {
     var wanted = new HashSet<>(at.found().files().keySet());
     if (at.infersSources()) {
-      wanted.addAll(at.inferred().isEmpty() ? Set.of(Labels.EMPTY) : at.inferred());
+      wanted.addAll(at.inferred());
       // An alert goes on when other labels come to tell sources apart.
       reported().filter(InferredSources::mayBeInferred).forEach(wanted::add);
+      // The alerts of a source that is back may still be pending again.
+      silences.alarmed().stream().filter(InferredSources::isUncertain).forEach(wanted::add);
     }
     at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
     outlasting = reported().filter(source -> hasOutlastedItsSamples(source, at)).toList();
@@ -336,7 +353,9 @@ final class SourceMonitor {
     }
     boolean needsAlert = needsAlert(source, activity, last.orElse(now), at);
     if (needsAlert && !isReportedAsAnother(source, last.orElse(now), at)) {
-      alerts.silent(source, last, isExpected, others != Others.NONE, now);
+      boolean isWarning =
+          others != Others.NONE || (at.infersSources() && InferredSources.isUncertain(source));
+      alerts.silent(source, last, isExpected, isWarning, now);
       if (alerts.isFiring(source)) {
         absence.ifPresent(absences::add);
       }
@@ -375,7 +394,7 @@ final class SourceMonitor {
     Instant later = last.plus(at.config().settings().sourceTimeout().shortest().dividedBy(2));
     return switch (ends.of(source, last, at.now())) {
       case UNEXPLAINED -> false;
-      case RENAMED -> true;
+      case RENAMED, JOBS_REMOVED -> true;
       case REMOVED ->
           followed.values().stream()
               .flatMap(each -> each.lastSample().stream())
@@ -418,12 +437,16 @@ final class SourceMonitor {
     }
     for (var each : followed.entrySet()) {
       SourceActivity other = each.getValue();
-      if (!SourceGroups.mayHold(source, each.getKey())
-          && !isOverdue(other, at.config().settings().sourceTimeout(), at.now())) {
-        if (other.heardAt().isAfter(at.now().minus(quiet.dividedBy(2)))) {
-          return Others.SENDING;
-        }
+      // Servers without a label of their own are only known as part of all senders.
+      boolean isAll = each.getKey().isEmpty() && !source.isEmpty();
+      if ((!isAll && SourceGroups.mayHold(source, each.getKey()))
+          || isOverdue(other, at.config().settings().sourceTimeout(), at.now())) {
+        continue;
+      }
+      if (!other.heardAt().isAfter(at.now().minus(quiet.dividedBy(2)))) {
         found = Others.QUIET;
+      } else if (!isAll || readers.readsTargetOutside(stoppedBesides(List.of(source)), at)) {
+        return Others.SENDING;
       }
     }
     return found;

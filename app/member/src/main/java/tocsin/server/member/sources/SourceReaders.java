@@ -2,12 +2,13 @@ package tocsin.server.member.sources;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tocsin.config.settings.PerSource;
 import tocsin.config.settings.Storages;
@@ -30,6 +31,8 @@ final class SourceReaders {
   private final SeriesSource store;
   private final ParserOptions syntax;
   private final Map<Labels, Answer> answers = new HashMap<>();
+  private final Map<Set<Labels>, Boolean> outside = new HashMap<>();
+  private Instant outsideAt = Instant.EPOCH;
 
   private record Answer(List<RuleGroupSpec> groups, Instant lastSample, boolean isRead) {}
 
@@ -46,10 +49,7 @@ final class SourceReaders {
   /// A rule that is copied for the source counts even if it reads no series. Blocks.
   boolean isRead(Labels source, Instant lastSample, SourceMonitor.Situation at)
       throws SourceException {
-    List<RuleGroupSpec> groups =
-        at.config().liveRules().stream()
-            .filter(group -> at.config().settings().storages().of(group).equals(Storages.LOCAL))
-            .toList();
+    List<RuleGroupSpec> groups = groups(at);
     Answer answer = answers.get(source);
     if (answer == null
         || !answer.lastSample().equals(lastSample)
@@ -60,28 +60,69 @@ final class SourceReaders {
     return answer.isRead();
   }
 
-  private boolean search(
-      List<RuleGroupSpec> groups, Labels source, Instant last, SourceMonitor.Situation at)
-      throws SourceException {
+  private static List<RuleGroupSpec> groups(SourceMonitor.Situation at) {
+    return at.config().liveRules().stream()
+        .filter(group -> at.config().settings().storages().of(group).equals(Storages.LOCAL))
+        .toList();
+  }
+
+  /// Those of the live rules that read all sources.
+  private Set<List<Matcher>> selectors(SourceMonitor.Situation at) {
     var selectors = new HashSet<List<Matcher>>();
-    for (RuleGroupSpec group : groups) {
-      Optional<PerSource> entry = PerSource.of(at.config().settings().perSource(), group);
-      if (entry.isEmpty()) {
+    for (RuleGroupSpec group : groups(at)) {
+      if (PerSource.of(at.config().settings().perSource(), group).isEmpty()) {
         group.rules().stream()
             .flatMap(rule -> Selectors.of(Parser.parse(rule.expression(), syntax)).stream())
             .forEach(each ->
                 selectors.add(group.readScope().map(team -> team.confine(each)).orElse(each)));
-      } else if (entry.get().allows(source)) {
+      }
+    }
+    return selectors;
+  }
+
+  /// Whether a live rule reads a target that is scraped, and belongs to none of some sources. The
+  /// answer is reused for a minute. Blocks.
+  boolean readsTargetOutside(Set<Labels> stopped, SourceMonitor.Situation at)
+      throws SourceException {
+    Instant minute = at.now().truncatedTo(ChronoUnit.MINUTES);
+    if (!minute.equals(outsideAt)) {
+      outside.clear();
+      outsideAt = minute;
+    }
+    Boolean isRead = outside.get(stopped);
+    if (isRead == null) {
+      Predicate<Labels> isOutside =
+          series -> stopped.stream().noneMatch(source -> SourceSeries.hasLabels(series, source));
+      List<Labels> living =
+          at.targets().stream()
+              .filter(target -> !target.hasEnded())
+              .map(ScrapedTarget::labels)
+              .filter(isOutside)
+              .toList();
+      isRead = readsSeriesOf(living, isOutside, at.now(), at);
+      outside.put(stopped, isRead);
+    }
+    return isRead;
+  }
+
+  private boolean search(
+      List<RuleGroupSpec> groups, Labels source, Instant last, SourceMonitor.Situation at)
+      throws SourceException {
+    for (RuleGroupSpec group : groups) {
+      if (PerSource.of(at.config().settings().perSource(), group)
+          .filter(entry -> entry.allows(source))
+          .isPresent()) {
         return true;
       }
     }
+    Set<List<Matcher>> selectors = selectors(at);
     List<Matcher> sent = SourceActivity.sentBy(source, SourceActivity.notIn(at.found().written()));
     for (List<Matcher> selector : selectors) {
       if (hasSeries(Stream.concat(selector.stream(), sent.stream()).toList(), last)) {
         return true;
       }
     }
-    if (at.infersSources() && !source.isEmpty() && readsItsExporters(selectors, source, last, at)) {
+    if (at.infersSources() && !source.isEmpty() && readsItsExporters(source, last, at)) {
       return true;
     }
     // Once the samples have passed their retention, any selector may have read them.
@@ -89,20 +130,31 @@ final class SourceReaders {
   }
 
   /// An exporter's own `cluster` replaces that of its source, but the series keeps its target.
-  private boolean readsItsExporters(
-      Set<List<Matcher>> selectors, Labels source, Instant last, SourceMonitor.Situation at)
+  private boolean readsItsExporters(Labels source, Instant last, SourceMonitor.Situation at)
+      throws SourceException {
+    List<Labels> targets =
+        select(SourceActivity.sentBy(source, SourceActivity.UP), last).stream()
+            .map(SeriesSource.Series::labels)
+            .toList();
+    Predicate<Labels> hasNoSource =
+        series ->
+            at.inferred().stream()
+                .noneMatch(other -> !other.isEmpty() && SourceSeries.hasLabels(series, other));
+    return readsSeriesOf(targets, hasNoSource, last, at);
+  }
+
+  private boolean readsSeriesOf(
+      List<Labels> up, Predicate<Labels> counts, Instant last, SourceMonitor.Situation at)
       throws SourceException {
     var targets = new HashSet<Labels>();
-    select(SourceActivity.sentBy(source, SourceActivity.UP), last)
-        .forEach(up -> targets.add(ExporterLabels.targetOf(up.labels())));
+    up.forEach(each -> targets.add(ExporterLabels.targetOf(each)));
     targets.remove(Labels.EMPTY);
     Matcher notWritten = SourceActivity.notIn(at.found().written());
-    for (List<Matcher> selector : selectors) {
+    for (List<Matcher> selector : selectors(at)) {
       if (select(Stream.concat(selector.stream(), Stream.of(notWritten)).toList(), last).stream()
           .map(SeriesSource.Series::labels)
           .filter(series -> targets.contains(ExporterLabels.targetOf(series)))
-          .anyMatch(series ->
-              at.inferred().stream().noneMatch(other -> SourceSeries.hasLabels(series, other)))) {
+          .anyMatch(counts)) {
         return true;
       }
     }

@@ -28,12 +28,12 @@ import tocsin.problem.AlarmLabels;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
 import tocsin.problem.detect.AllClearAlerts;
+import tocsin.promql.ConstantLabelFinder;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.AlertSink;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleMemberView;
-import tocsin.rules.SampleCoverage;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.cluster.MeshPart;
@@ -43,6 +43,7 @@ import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.Work;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.rules.RulesPart;
+import tocsin.server.member.samples.SampleIngestion;
 import tocsin.server.member.samples.StorePart;
 import tocsin.server.sources.SourceReport;
 import tocsin.storage.local.LocalStore;
@@ -60,6 +61,8 @@ public final class SourcesPart {
   private final SourceMonitor monitor;
   private final SourceProblems problems;
   private final InferredSources inferred;
+  private final ConstantLabelFinder constants;
+  private final SenderFacts facts;
   private final MergedSources merged;
   private volatile Optional<Searched> searched = Optional.empty();
   private volatile Supplier<SourceReport> report = () -> SourceReport.NONE;
@@ -68,7 +71,7 @@ public final class SourcesPart {
   public record Joined(
       StorePart store,
       MeshPart mesh,
-      SampleCoverage coverage,
+      SampleIngestion ingestion,
       PipelinePart pipeline,
       RulesPart rules,
       AlertSink alerts,
@@ -92,7 +95,14 @@ public final class SourcesPart {
             settings.query().promql().syntax());
     problems = new SourceProblems(store);
     inferred = new InferredSources(store);
-    merged = new MergedSources(store, settings.query().promql().syntax(), with.absences());
+    constants = with.rules().storages().constantLabels();
+    facts =
+        new SenderFacts(
+            store.ownMetrics(environment.clock()),
+            with.mesh().self(),
+            with.ingestion().sharedRequests(),
+            constants);
+    merged = new MergedSources(store, settings.query().promql().syntax(), constants);
     with.store().sources().judgeBy(monitor::liveness, monitor::silences);
     new SourceMetrics(environment.registry(), this::report).register(() -> overLimit().size());
   }
@@ -207,14 +217,17 @@ public final class SourcesPart {
 
   private void check(Searched last) {
     try {
-      inferred.search(with.coverage().completeSince(), environment.clock().instant());
+      Instant now = environment.clock().instant();
+      Duration timeout = last.config().settings().sourceTimeout().shortest();
+      inferred.search(with.ingestion().completeSince(), timeout, constants, now);
       var situation =
           new SourceMonitor.Situation(
               last.config(),
               last.found(),
               inferred.result().known(),
+              inferred.recentTargets(),
               with.store().loop().ask(cluster::isInMajority).join(),
-              with.coverage().completeSince(),
+              with.ingestion().completeSince(),
               () ->
                   with.rules().members().stream().map(RuleMemberView::rulesHash).distinct().count()
                       <= 1,
@@ -223,6 +236,7 @@ public final class SourcesPart {
       Map<Labels, SourceMonitor.Status> statuses = monitor.statuses();
       problems.check(situation, statuses);
       report = Suppliers.memoize(() -> describe(statuses, last));
+      facts.record(inferred.recentTargets(), now);
     } catch (SourceException | RuntimeException e) {
       LOG.atError().setCause(e).log("Checking the sources failed; it will be tried again");
     }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -24,11 +23,8 @@ import tocsin.problem.Problem.State;
 import tocsin.problem.ProblemKind;
 import tocsin.problem.detect.DeadSenders;
 import tocsin.promql.SourceSeries;
-import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
-import tocsin.promql.value.SampleBuffer;
-import tocsin.promql.value.StaleMarker;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.server.member.alerts.PipelinePart;
@@ -65,22 +61,17 @@ public final class StoppedSenders implements Detector {
   private final PipelinePart pipeline;
   private final ActiveConfiguration config;
   private final Absences absences;
-  private final SampleBuffer buffer = new SampleBuffer();
+  private final PlannedEnds ends;
 
   /// The last samples of the batches at the previous search. A sender that only lags has advanced
   /// since.
   private Set<Instant> previous = Set.of();
 
-  private record Target(SeriesSource.Series series, Labels labels, Instant last) {
-    String address() {
-      return labels.retain(TARGET).toString();
-    }
-  }
-
   public StoppedSenders(
       SeriesSource store, PipelinePart pipeline, ActiveConfiguration config, Absences absences) {
     this.absences = absences;
     this.up = store.prepare(List.of(SourceActivity.UP));
+    this.ends = new PlannedEnds(store);
     this.pipeline = pipeline;
     this.config = config;
   }
@@ -97,20 +88,11 @@ public final class StoppedSenders implements Detector {
     if (current.rules().isEmpty() || current.settings().sourceTimeout().isOff()) {
       return List.of();
     }
-    var stopped = new ArrayList<Target>();
-    var others = new ArrayList<Target>();
+    var stopped = new ArrayList<ScrapedTarget>();
+    var others = new ArrayList<ScrapedTarget>();
     long from = now.minus(Absence.NEWS).minus(TOGETHER).toEpochMilli();
-    for (SeriesSource.Series series : up.select(from, now.toEpochMilli()).series()) {
-      Optional<Instant> last =
-          WithoutOwnSeries.isOwnUp(series.labels()) ? Optional.empty() : lastSample(series, now);
-      if (last.isPresent() && last.get().toEpochMilli() > from) {
-        var target = new Target(series, series.labels(), last.get());
-        (!StaleMarker.is(buffer.value(0))
-                    && isOverdue(target, current.settings().sourceTimeout(), now)
-                ? stopped
-                : others)
-            .add(target);
-      }
+    for (ScrapedTarget target : ScrapedTarget.read(up, from, now.toEpochMilli())) {
+      (isOverdue(target, current.settings().sourceTimeout(), now) ? stopped : others).add(target);
     }
     for (Absence absence : absences.open(ProblemKind.SAMPLES_STOPPED)) {
       if (isBack(absence, stopped, now) || isBack(absence, others, now)) {
@@ -119,7 +101,7 @@ public final class StoppedSenders implements Detector {
     }
     // If all have stopped, the source is silent.
     if (!stopped.isEmpty() && !others.isEmpty()) {
-      remember(batches(withoutRenamed(stopped, others)), others, current, now);
+      remember(batches(stopped), others, current, now);
     }
     List<Absence> open = absences.open(ProblemKind.SAMPLES_STOPPED);
     if (open.isEmpty()) {
@@ -136,33 +118,42 @@ public final class StoppedSenders implements Detector {
   }
 
   private void remember(
-      List<List<Target>> batches, List<Target> others, Configuration current, Instant now)
-      throws InterruptedException, ExecutionException {
+      List<List<ScrapedTarget>> batches,
+      List<ScrapedTarget> others,
+      Configuration current,
+      Instant now)
+      throws SourceException, InterruptedException, ExecutionException {
     List<Alert> ended = batches.isEmpty() ? List.of() : endedAlerts(current, now);
-    for (List<Target> batch : batches) {
-      Instant last = batch.getFirst().last();
+    for (List<ScrapedTarget> batch : batches) {
+      Instant last = lastOf(batch);
       if (previous.contains(last) && last.plus(Absence.NEWS).isAfter(now)) {
-        absence(batch, others, ended).ifPresent(absences::add);
+        Optional<Absence> absence = absence(batch, others, ended);
+        Set<Labels> own = batch.stream().map(ScrapedTarget::labels).collect(Collectors.toSet());
+        if (absence.isPresent()
+            && ends.search(own::contains, last, now) == PlannedEnds.End.UNEXPLAINED) {
+          absences.add(absence.get());
+        }
       }
     }
-    previous = batches.stream().map(batch -> batch.getFirst().last()).collect(Collectors.toSet());
+    previous = batches.stream().map(batch -> lastOf(batch)).collect(Collectors.toSet());
   }
 
   /// Whether one of these targets shows that the sender goes on, under the same or other labels.
-  private boolean isBack(Absence absence, List<Target> targets, Instant now)
+  private boolean isBack(Absence absence, List<ScrapedTarget> targets, Instant now)
       throws SourceException {
-    for (Target target : targets) {
-      if (!target.last().isAfter(absence.lastSeen())) {
+    long lastSeen = absence.lastSeen().toEpochMilli();
+    for (ScrapedTarget target : targets) {
+      if (target.last() <= lastSeen) {
         continue;
       }
-      boolean wasItsTarget = absence.evidence().has(target.address());
+      boolean wasItsTarget = absence.evidence().has(address(target));
       if (SourceSeries.hasLabels(target.labels(), absence.subject())) {
         if (wasItsTarget || absence.evidence().has(UNIQUE)) {
           return true;
         }
       } else if (wasItsTarget
           && absence.lastSeen().plus(RENAMING).isAfter(now)
-          && lastSample(target.series(), absence.lastSeen()).isEmpty()) {
+          && !target.hasSample(lastSeen - Duration.ofHours(1).toMillis(), lastSeen)) {
         return true;
       }
     }
@@ -178,52 +169,28 @@ public final class StoppedSenders implements Detector {
         "Check the Prometheus that scrapes " + example + ".");
   }
 
-  private Optional<Instant> lastSample(SeriesSource.Series series, Instant until)
-      throws SourceException {
-    buffer.clear();
-    series.last(until.minus(Duration.ofHours(1)).toEpochMilli(), until.toEpochMilli(), buffer);
-    return buffer.size() == 0
-        ? Optional.empty()
-        : Optional.of(Instant.ofEpochMilli(buffer.timestamp(0)));
+  private static String address(ScrapedTarget target) {
+    return target.labels().retain(TARGET).toString();
   }
 
-  private boolean isOverdue(Target target, SourceTimeout timeout, Instant now)
-      throws SourceException {
-    return target.last().plus(timeout.shortest()).isBefore(now)
-        && lastSample(target.series(), target.last().minusMillis(1))
-            .filter(before ->
-                target
-                    .last()
-                    .plus(timeout.of(Optional.of(Duration.between(before, target.last()))))
-                    .isBefore(now))
-            .isPresent();
+  private static Instant lastOf(List<ScrapedTarget> batch) {
+    return Instant.ofEpochMilli(batch.getFirst().last());
   }
 
-  /// A change of external labels ends each series, and starts another for the same target.
-  private List<Target> withoutRenamed(List<Target> stopped, List<Target> others)
-      throws SourceException {
-    Map<Labels, List<Target>> byAddress =
-        others.stream().collect(Collectors.groupingBy(each -> each.labels().retain(TARGET)));
-    var left = new ArrayList<Target>();
-    for (Target target : stopped) {
-      boolean isRenamed = false;
-      for (Target other : byAddress.getOrDefault(target.labels().retain(TARGET), List.of())) {
-        isRenamed |= lastSample(other.series(), target.last()).isEmpty();
-      }
-      if (!isRenamed) {
-        left.add(target);
-      }
-    }
-    return left;
+  private static boolean isOverdue(ScrapedTarget target, SourceTimeout timeout, Instant now) {
+    Duration allowed = timeout.of(Optional.of(Duration.ofMillis(target.interval())));
+    return !target.hasEnded()
+        && target.interval() > 0
+        && target.last() + allowed.toMillis() < now.toEpochMilli();
   }
 
   /// The newest come first, also within a batch.
-  private static List<List<Target>> batches(List<Target> stopped) {
-    var batches = new ArrayList<List<Target>>();
-    for (Target target :
-        stopped.stream().sorted(Comparator.comparing(Target::last).reversed()).toList()) {
+  private static List<List<ScrapedTarget>> batches(List<ScrapedTarget> stopped) {
+    var batches = new ArrayList<List<ScrapedTarget>>();
+    for (ScrapedTarget target :
+        stopped.stream().sorted(Comparator.comparingLong(ScrapedTarget::last).reversed()).toList()) {
       if (batches.isEmpty()
-          || target.last().plus(TOGETHER).isBefore(batches.getLast().getFirst().last())) {
+          || target.last() + TOGETHER.toMillis() < batches.getLast().getFirst().last()) {
         batches.add(new ArrayList<>());
       }
       batches.getLast().add(target);
@@ -243,8 +210,9 @@ public final class StoppedSenders implements Detector {
         .toList();
   }
 
-  private Optional<Absence> absence(List<Target> batch, List<Target> others, List<Alert> ended) {
-    Instant last = batch.getFirst().last();
+  private Optional<Absence> absence(
+      List<ScrapedTarget> batch, List<ScrapedTarget> others, List<Alert> ended) {
+    Instant last = lastOf(batch);
     Labels first = AlarmLabels.withoutReplica(batch.getFirst().labels());
     Labels sender =
         first
@@ -269,7 +237,7 @@ public final class StoppedSenders implements Detector {
       return Optional.empty();
     }
     var evidence = new HashMap<String, String>();
-    batch.stream().limit(MAX_REMEMBERED).forEach(each -> evidence.put(each.address(), "true"));
+    batch.stream().limit(MAX_REMEMBERED).forEach(each -> evidence.put(address(each), "true"));
     if (isUnique) {
       evidence.put(UNIQUE, "true");
     }
@@ -284,7 +252,7 @@ public final class StoppedSenders implements Detector {
   }
 
   /// The most labels that one of the targets has in common with these.
-  private static int inCommon(Labels all, List<Target> targets) {
+  private static int inCommon(Labels all, List<ScrapedTarget> targets) {
     Labels labels = AlarmLabels.withoutReplica(all);
     return targets.stream()
         .mapToInt(target ->

@@ -4,7 +4,8 @@
 /// source is silent or retired is replicated, through `Absences`.
 ///
 /// Without `per_source`, `InferredSources` finds the sources, and `MergedSources` the rules that
-/// treat several as one. `Silences` tells the rules whose alerts to keep open.
+/// treat several as one. `Silences` tells the rules whose alerts to keep open. `PlannedEnds` tells
+/// a death from a change, and `SenderFacts` records what samples will not show later.
 ///
 /// A member reads each source's `up` every 5 s. A source is heard when its newest sample advances,
 /// so a slow clock or a steady lag is no silence. When `up` stops, any other series counts, except
@@ -52,7 +53,8 @@
 ///
 /// Each has its own metrics, whose label `rule_group` names the source.
 ///
-/// `SilentSourcesTest` and `InferredSourcesTest` run this on whole members in virtual time.
+/// `SilentSourcesTest`, `InferredSourcesTest` and `RandomSendersTest` run this on whole members in
+/// virtual time.
 @NullMarked
 package tocsin.server.member.sources;
 
