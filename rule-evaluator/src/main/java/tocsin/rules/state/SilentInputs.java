@@ -49,9 +49,17 @@ public final class SilentInputs {
 
   /// An alert that is open at its receivers.
   ///
+  /// @param result the labels of its last result, which follow a change of external labels
   /// @param left the sample time at which it left the result, or will if it is missing now
   /// @param isKept whether it is already open without firing and without a hold
-  record OpenAlert(Labels labels, Instant start, long left, boolean isKept) {}
+  record OpenAlert(Labels labels, Labels result, Instant start, long left, boolean isKept) {
+    /// The labels that it would get if it began now.
+    Labels current() {
+      var current = labels.toBuilder();
+      result.forEachLabel(current::set);
+      return current.build();
+    }
+  }
 
   private SilentInputs(
       List<Silence> silences,
@@ -127,9 +135,9 @@ public final class SilentInputs {
   /// that this member has yet to judge.
   private boolean goesOn(OpenAlert alert, boolean isPresent, Silence silence) {
     if (isPresent || (silence.lastSample().isEmpty() && !silence.isOver())) {
-      return SourceGroups.mayHold(silence.source(), alert.labels());
+      return SourceGroups.mayHold(silence.source(), alert.current());
     }
-    return !silence.isOver() && belongs(alert.labels(), silence);
+    return !silence.isOver() && belongs(alert.current(), silence);
   }
 
   /// All that the copy of a rule for one source reads is that source's, whatever its labels.
@@ -164,10 +172,10 @@ public final class SilentInputs {
     series.forEach(each -> (isLost(each) ? lost : living).add(each.labels()));
     var found = new ArrayList<Labels>();
     for (OpenAlert alert : candidates) {
-      Labels shared = alert.labels().without(ignored);
+      Labels shared = alert.result().without(ignored);
       // After `label_replace` or a join on other labels, no series agrees with the alert.
       boolean isFed =
-          lost.agreeWith(shared) || (!lost.isEmpty() && belongs(alert.labels(), silence));
+          lost.agreeWith(shared) || (!lost.isEmpty() && belongs(alert.current(), silence));
       if (isFed && !living.agreeWith(shared)) {
         found.add(alert.labels());
       }

@@ -117,7 +117,7 @@ public final class StoredAlerts {
         if (entry.isOpen() && alert.isPresent()) {
           sent.add(
               new SilentInputs.OpenAlert(
-                  labels, entry.start(), left, isKeptOpen(alert.get(), entry)));
+                  labels, alert.get().result(), entry.start(), left, isKeptOpen(alert.get(), entry)));
         }
       }
     });
