@@ -46,8 +46,7 @@ final class RenameSearch {
   ///
   /// @param began its first scrape under the new ones
   /// @param newest its last
-  /// @param overlaps whether it was scraped under both for a while
-  private record Succession(Change change, long began, long newest, boolean overlaps) {}
+  private record Succession(Change change, long began, long newest) {}
 
   RenameSearch(List<Series> up) {
     targets = up;
@@ -114,10 +113,10 @@ final class RenameSearch {
           && change.from().retain(TargetLabels.KUBERNETES).isEmpty()) {
         long oldSince = first(old.series(), old.at() - LAST_SCRAPES, old.at());
         long began = first(next.series(), oldSince - 1, next.at());
-        boolean overlaps = began <= old.at();
-        if (!overlaps
-            || (hasMissedScrape && began > Math.max(oldSince + OVERLAP, old.at() - OVERLAP))) {
-          return Optional.of(new Succession(change, began, next.at(), overlaps));
+        long overlap = old.at() - began;
+        // Two servers with equally named targets may have begun together, a moment ago.
+        if (overlap < 0 || (hasMissedScrape && overlap < Math.min(OVERLAP, began - oldSince))) {
+          return Optional.of(new Succession(change, began, next.at()));
         }
       }
     }
@@ -142,7 +141,6 @@ final class RenameSearch {
       throws SourceException {
     long newest = successors.stream().mapToLong(Succession::newest).max().orElseThrow();
     long began = successors.stream().mapToLong(Succession::began).min().orElseThrow();
-    long end = successors.stream().anyMatch(Succession::overlaps) ? began + OVERLAP : began;
     List<Series> withOldLabels =
         targets.stream().filter(up -> SourceSeries.hasLabels(up.labels(), change.from())).toList();
     Set<String> instances = new HashSet<>();
@@ -151,11 +149,12 @@ final class RenameSearch {
       if (old.hasEnded()) {
         continue;
       }
-      if (old.at() > end) {
+      boolean isDue = old.at() + 2 * interval(old) < newest;
+      if (old.at() > began + (isDue ? OVERLAP : 0)) {
         return Optional.empty();
       }
       instances.add(old.series().labels().get("instance"));
-      due += old.at() + 2 * interval(old) < newest ? 1 : 0;
+      due += isDue ? 1 : 0;
     }
     return 2 * successors.size() > due
         ? Optional.of(new Rename(change.from(), change.to(), instances))

@@ -117,7 +117,11 @@ public final class StoredAlerts {
         if (entry.isOpen() && alert.isPresent()) {
           sent.add(
               new SilentInputs.OpenAlert(
-                  labels, alert.get().result(), entry.start(), left, isKeptOpen(alert.get(), entry)));
+                  labels,
+                  alert.get().result(),
+                  entry.start(),
+                  left,
+                  isKeptOpen(alert.get(), entry)));
         }
       }
     });

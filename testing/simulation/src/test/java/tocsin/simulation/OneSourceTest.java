@@ -214,6 +214,22 @@ final class OneSourceTest {
   }
 
   @Test
+  void theReplicasOfAPairAreRenamedOneAfterAnother() {
+    addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
+    addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
+    begin("{}");
+    targets.set(2, targets.get(2).with("cluster", "eu-west"));
+    targets.set(3, targets.get(3).with("cluster", "eu-west"));
+    scrape(targets.get(3), 1);
+    cluster.time.advance(Duration.ofSeconds(1));
+    scrape(targets.get(0), 1);
+    targets.replaceAll(target -> target.with("cluster", "eu-west"));
+    reload("{}", RULES.replace("for: 30s", "for: 1m"));
+    pass(6);
+    assertThat(news).isEmpty();
+  }
+
+  @Test
   void aSecondServerWithEquallyNamedTargetsIsNoRename() {
     addTargets(EU, "web-1", "web-2");
     begin("{}");

@@ -188,7 +188,9 @@ public final class StoppedSenders implements Detector {
   private static List<List<ScrapedTarget>> batches(List<ScrapedTarget> stopped) {
     var batches = new ArrayList<List<ScrapedTarget>>();
     for (ScrapedTarget target :
-        stopped.stream().sorted(Comparator.comparingLong(ScrapedTarget::last).reversed()).toList()) {
+        stopped.stream()
+            .sorted(Comparator.comparingLong(ScrapedTarget::last).reversed())
+            .toList()) {
       if (batches.isEmpty()
           || target.last() + TOGETHER.toMillis() < batches.getLast().getFirst().last()) {
         batches.add(new ArrayList<>());
