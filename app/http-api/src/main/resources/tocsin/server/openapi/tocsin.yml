@@ -695,9 +695,10 @@ paths:
                 to: {type: string, format: date-time, description: Defaults to now. At most a year after from}
                 rules: {type: string, description: The text of a rule file; defaults to the loaded rules}
                 file: {type: string, description: The loaded file that rules replaces; defaults to all}
-                ruleFiles: {type: object, additionalProperties: {type: string}, description: "Texts by path. Each replaces the loaded file whose path ends most like it, or is added"}
+                ruleFiles: {type: object, additionalProperties: {type: string}, description: "Texts by path. Each replaces the loaded file that it is, or is added"}
                 config: {type: string, description: The text of an alertmanager.yml}
                 settings: {type: string, description: "The text of a tocsin.yml. Its people, rotations and outbox are used"}
+                files: {type: object, description: "What `tocsin replay` adds about a change. Its fields may change in any version"}
                 compare: {type: boolean, description: Also replay the current configuration}
                 night: {type: string, description: "Defaults to 22:00-06:00"}
                 timeZone: {type: string, description: Defaults to UTC}
@@ -1472,6 +1473,9 @@ components:
         lost: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
         delayed: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
         newlyWoken: {type: array, items: {$ref: "#/components/schemas/ChangedPage"}}
+        added: {type: array, description: The further pages that newly wake nobody, items: {$ref: "#/components/schemas/ChangedPage"}}
+        earlier: {type: array, description: Their delay is negative, items: {$ref: "#/components/schemas/ChangedPage"}}
+        unevaluated: {type: array, description: The changed parts of which the replay says nothing, items: {type: string}}
         night: {type: string}
         before: {$ref: "#/components/schemas/ReplayRun"}
         after: {$ref: "#/components/schemas/ReplayRun"}

@@ -272,6 +272,7 @@ public record MemberReplayFactory(
     return ReplayedSettings.read(
         text,
         routing.receivers().stream().map(Receiver::name).collect(Collectors.toSet()),
+        routing.timeIntervals().keySet(),
         config.serverOnCall());
   }
 

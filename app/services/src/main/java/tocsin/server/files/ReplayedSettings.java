@@ -83,12 +83,14 @@ public final class ReplayedSettings {
 
   /// Reads that part of a file. Schedules keep the calendars that they have now.
   ///
-  /// @param receivers the names that it may use
+  /// @param receivers the names that it may use, like `intervals`
   /// @throws IllegalArgumentException with one line for each error
-  public static Read read(String text, Set<String> receivers, OnCallConfig running) {
+  public static Read read(
+      String text, Set<String> receivers, Set<String> intervals, OnCallConfig running) {
     var problems = new Problems();
     Settings settings = Settings.read(Path.of(NAME), of(text), problems);
     settings.outgoing().names().accept(receivers);
+    settings.outgoing().intervals().accept(intervals);
     if (!problems.isEmpty()) {
       throw new IllegalArgumentException(problems.report().strip());
     }

@@ -29,14 +29,15 @@ class ReplayedSettingsTest {
   void onlyWhoIsPagedIsSentAndRead() {
     assertThat(ReplayedSettings.of(FILE)).doesNotContain("hidden");
     OnCallConfig read =
-        ReplayedSettings.read(FILE, Set.of("pager", "phone"), OnCallConfig.NONE).onCall();
+        ReplayedSettings.read(FILE, Set.of("pager", "phone"), Set.of(), OnCallConfig.NONE).onCall();
     assertThat(read.peopleByReceiver()).containsEntry("phone", "ana");
     assertThat(read.steps()).containsKey("pager");
   }
 
   @Test
   void anUnknownReceiverIsNamed() {
-    assertThatThrownBy(() -> ReplayedSettings.read(FILE, Set.of("pager"), OnCallConfig.NONE))
+    assertThatThrownBy(
+            () -> ReplayedSettings.read(FILE, Set.of("pager"), Set.of(), OnCallConfig.NONE))
         .hasMessageContaining("phone");
   }
 }

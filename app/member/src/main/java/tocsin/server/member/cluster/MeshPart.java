@@ -40,6 +40,7 @@ import tocsin.storage.replication.SampleReplication;
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
   private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
+  private static final String OWN_HOSTS = "own-hosts";
   private static final String SCOPES = "scopes";
   private static final String TENANT_GROUPS = "tenant-groups";
   private static final String DIRECT_ALERTS = "direct-alerts";
@@ -75,6 +76,7 @@ public final class MeshPart {
   private final MapLogs logs;
   private final Mesh mesh;
   private final ClockProblems clocks;
+  private final PeersLacking withoutOwnHosts;
   private final PeersLacking withoutTenantGroups;
   private final PeersLacking withoutSourceDefaults;
   private final PeersLacking withoutDirectAlerts;
@@ -97,6 +99,7 @@ public final class MeshPart {
                 links, logs, MeshTiming.defaults(), environment.registry(), environment.clock()));
     clocks = new ClockProblems(environment.clock());
     mesh.whenInformed(clocks::logChanges);
+    withoutOwnHosts = lacking(OWN_HOSTS);
     withoutTenantGroups = lacking(TENANT_GROUPS);
     withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
     withoutDirectAlerts = lacking(DIRECT_ALERTS);
@@ -123,6 +126,7 @@ public final class MeshPart {
                 Mesh.REPAIR_ROUNDS,
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
+                OWN_HOSTS,
                 DIRECT_ALERTS,
                 EVENT_RECORDS,
                 FILE_DIFFERENCES,
@@ -258,6 +262,11 @@ public final class MeshPart {
   /// Opens a channel to the peers that announce a capability. Empty if clustering is off.
   public Optional<PeerChannel> channel(String capability, Lane lane) {
     return connection.channel(capability, lane);
+  }
+
+  /// Whether the rules of every live peer know the `instance` of a standby's own host. Thread-safe.
+  public boolean peersKnowOwnHosts() {
+    return withoutOwnHosts.among(peerNames()).isEmpty();
   }
 
   /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.

@@ -65,7 +65,7 @@ public final class SampleIngestion implements SampleCoverage {
             mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK),
             () -> settled,
             mesh::peersHaveSourceDefaults,
-            () -> true);
+            mesh::peersKnowOwnHosts);
     pairs =
         loop.ask(() ->
                 new HaTracker(
