@@ -126,29 +126,29 @@ public final class LateAlerts {
     this.memory = memory;
     this.registry = registry;
     this.missed =
-        new BacklogTable(replication.open(new BacklogSchema(keepResolved), loop), memory, registry);
-    this.holds = new Holds(replication.open(new HoldSchema(), loop), loop::now, isSource, memory);
-    this.exemptions = new MuteExemptions(replication.open(new ExemptionSchema(), loop), loop::now);
+        new BacklogTable(replication.open(BacklogSchema.of(keepResolved), loop), memory, registry);
+    this.holds = new Holds(replication.open(HoldSchema.MAP, loop), loop::now, isSource, memory);
+    this.exemptions = new MuteExemptions(replication.open(ExemptionSchema.MAP, loop), loop::now);
   }
 
   /// The schemas of its maps, for reading stored data.
   public static List<MapSchema<?, ?>> schemas() {
     return List.of(
-        new BacklogSchema(Duration.ZERO),
-        new HoldSchema(),
-        new ExemptionSchema(),
-        new OccurrenceSchema(Duration.ZERO),
-        new RecheckSchema(Duration.ZERO));
+        BacklogSchema.of(Duration.ZERO),
+        HoldSchema.MAP,
+        ExemptionSchema.MAP,
+        OccurrenceSchema.of(Duration.ZERO),
+        RecheckSchema.of(Duration.ZERO));
   }
 
   /// Begins to follow the alerts and their notifications.
   public void connect(Dependencies dependencies, Host host) {
     var unnotified =
         new UnnotifiedIncidents(
-            replication.open(new OccurrenceSchema(keepResolved), loop), loop::now, memory);
+            replication.open(OccurrenceSchema.of(keepResolved), loop), loop::now, memory);
     var rechecks =
         new Rechecks(
-            replication.open(new RecheckSchema(keepResolved), loop),
+            replication.open(RecheckSchema.of(keepResolved), loop),
             loop,
             dependencies.peers(),
             memory);

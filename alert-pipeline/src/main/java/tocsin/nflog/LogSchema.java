@@ -1,155 +1,83 @@
 package tocsin.nflog;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
-import tocsin.labels.Fingerprint;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
 /// The replicated map `nflog`: the last notification of each key, with concurrent ones.
-public final class LogSchema implements MapSchema<LogKey, SharedEntry> {
+public final class LogSchema {
   /// Version 1 had no concurrent entries.
   private static final int VERSION = 2;
 
-  /// A stamp, two instants and no alerts.
-  private static final int MIN_ENTRY_BYTES = 16;
+  public static final Codec<LogKey> KEYS =
+      Codec.of(
+          VERSION,
+          (out, key) ->
+              out.text(key.group())
+                  .text(key.receiver())
+                  .text(key.integration())
+                  .number(key.index()),
+          in -> new LogKey(in.text(), in.text(), in.text(), (int) in.number()));
 
-  @Override
-  public String name() {
-    return "nflog";
-  }
+  private static final Codec<LogEntry> ONE =
+      Codec.of(VERSION, LogSchema::writeOne, LogSchema::readOne);
 
-  @Override
-  public Codec<LogKey> keys() {
-    return new Keys();
-  }
+  public static final MapSchema<LogKey, SharedEntry> MAP =
+      MapSchema.of(
+              "nflog", Sync.AWAITED, KEYS, Codec.of(VERSION, LogSchema::write, LogSchema::read))
+          .expiring((_, value) -> value.together().expiresAt())
+          .merging((a, b) -> SharedEntry.joined(a, b, LogSchema::greater))
+          .survivingAbsenceOf(Duration.ofHours(1));
 
-  @Override
-  public Codec<SharedEntry> values() {
-    return new Values();
-  }
-
-  @Override
-  public Versioned<SharedEntry> merge(Versioned<SharedEntry> a, Versioned<SharedEntry> b) {
-    return SharedEntry.joined(a, b, LogSchema::greater);
-  }
+  private LogSchema() {}
 
   private static LogEntry greater(LogEntry a, LogEntry b) {
-    return Arrays.compareUnsigned(Values.bytes(a), Values.bytes(b)) >= 0 ? a : b;
+    return Arrays.compareUnsigned(ONE.encode(a), ONE.encode(b)) >= 0 ? a : b;
   }
 
-  @Override
-  public Duration longestAbsence() {
-    return Duration.ofHours(1);
+  private static void write(FieldWriter out, SharedEntry entry) {
+    writeOne(out, entry.latest());
+    out.list(
+        entry.beside(),
+        each -> writeOne(out.fixed(each.stamp().hlc()).text(each.stamp().member()), each.value()));
+    out.map(entry.known(), (member, hlc) -> out.text(member).fixed(hlc));
   }
 
-  @Override
-  public Instant expiresAt(LogKey key, SharedEntry value) {
-    return value.together().expiresAt();
+  private static void writeOne(FieldWriter out, LogEntry entry) {
+    out.instant(entry.at()).fingerprints(entry.firing()).fingerprints(entry.resolved());
+    out.fingerprints(entry.needsResolution())
+        .texts(entry.receiverData())
+        .instant(entry.expiresAt());
   }
 
-  private static final class Keys implements Codec<LogKey> {
-    @Override
-    public byte[] encode(LogKey key) {
-      return new FieldWriter(VERSION)
-          .text(key.group())
-          .text(key.receiver())
-          .text(key.integration())
-          .number(key.index())
-          .bytes();
+  private static SharedEntry read(FieldReader in) {
+    LogEntry latest = readOne(in);
+    if (in.version() == 1) {
+      return SharedEntry.first(latest);
     }
-
-    @Override
-    public LogKey decode(byte[] bytes) {
-      var fields = new FieldReader(bytes, VERSION);
-      var key = new LogKey(fields.text(), fields.text(), fields.text(), (int) fields.number());
-      fields.end();
-      return key;
-    }
+    List<Versioned<LogEntry>> beside =
+        in.list(() -> {
+          var stamp = new Stamp(in.fixed(), in.text());
+          return new Versioned<>(readOne(in), stamp);
+        });
+    return new SharedEntry(latest, beside, in.map(in::text, in::fixed));
   }
 
-  private static final class Values implements Codec<SharedEntry> {
-    @Override
-    public byte[] encode(SharedEntry entry) {
-      var fields = new FieldWriter(VERSION);
-      write(fields, entry.latest());
-      fields.number(entry.beside().size());
-      for (Versioned<LogEntry> version : entry.beside()) {
-        fields.fixed(version.stamp().hlc()).text(version.stamp().member());
-        write(fields, version.value());
-      }
-      fields.number(entry.known().size());
-      new TreeMap<>(entry.known()).forEach((member, hlc) -> fields.text(member).fixed(hlc));
-      return fields.bytes();
-    }
-
-    static byte[] bytes(LogEntry version) {
-      var fields = new FieldWriter(VERSION);
-      write(fields, version);
-      return fields.bytes();
-    }
-
-    private static void write(FieldWriter fields, LogEntry version) {
-      fields.instant(version.at());
-      write(fields, version.firing());
-      write(fields, version.resolved());
-      write(fields, version.needsResolution());
-      fields.texts(version.receiverData()).instant(version.expiresAt());
-    }
-
-    private static void write(FieldWriter fields, Set<Fingerprint> ids) {
-      fields.number(ids.size());
-      LogEntry.sorted(ids).forEach(id -> fields.fixed(id.bits()));
-    }
-
-    @Override
-    public SharedEntry decode(byte[] bytes) {
-      var fields = new FieldReader(bytes, VERSION);
-      LogEntry latest = version(fields);
-      if (fields.version() == 1) {
-        fields.end();
-        return SharedEntry.first(latest);
-      }
-      var beside = new ArrayList<Versioned<LogEntry>>();
-      for (int left = fields.count(MIN_ENTRY_BYTES); left > 0; left--) {
-        var stamp = new Stamp(fields.fixed(), fields.text());
-        beside.add(new Versioned<>(version(fields), stamp));
-      }
-      var known = new HashMap<String, Long>();
-      for (int left = fields.count(1 + Long.BYTES); left > 0; left--) {
-        known.put(fields.text(), fields.fixed());
-      }
-      fields.end();
-      return new SharedEntry(latest, beside, known);
-    }
-
-    private static LogEntry version(FieldReader fields) {
-      return new LogEntry(
-          fields.instant(),
-          read(fields),
-          read(fields),
-          fields.version() == 1 ? Set.of() : read(fields),
-          fields.texts(),
-          fields.instant());
-    }
-
-    private static Set<Fingerprint> read(FieldReader fields) {
-      int count = fields.count(Long.BYTES);
-      Set<Fingerprint> ids = HashSet.newHashSet(count);
-      for (int i = 0; i < count; i++) {
-        ids.add(new Fingerprint(fields.fixed()));
-      }
-      return ids;
-    }
+  private static LogEntry readOne(FieldReader in) {
+    return new LogEntry(
+        in.instant(),
+        in.fingerprints(),
+        in.fingerprints(),
+        in.version() == 1 ? Set.of() : in.fingerprints(),
+        in.texts(),
+        in.instant());
   }
 }

@@ -1,24 +1,25 @@
 package tocsin.notify;
 
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
-import tocsin.labels.Fingerprint;
+import java.util.List;
+import java.util.Set;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
+import tocsin.replica.MapSchema.Trait;
 import tocsin.replica.Versioned;
 
 /// The replicated map `claims`. The lease with the highest version, epoch, holder and stamp wins.
-public final class ClaimSchema implements MapSchema<LogKey, Claim> {
+public final class ClaimSchema {
   /// Version 1 had no alerts in doubt.
   private static final int VERSION = 2;
 
   private static final Duration GRACE = Duration.ofHours(1);
+
   private static final Comparator<Versioned<Claim>> ORDER =
       Comparator.<Versioned<Claim>>comparingLong(entry -> entry.value().version())
           .thenComparingLong(entry -> entry.value().epoch())
@@ -26,72 +27,29 @@ public final class ClaimSchema implements MapSchema<LogKey, Claim> {
           .thenComparing(Versioned::stamp)
           .thenComparing(entry -> entry.value().until());
 
-  @Override
-  public String name() {
-    return "claims";
-  }
+  private static final Codec<Claim> VALUES =
+      Codec.of(
+          VERSION,
+          (out, claim) -> {
+            out.number(claim.version()).number(claim.epoch()).text(claim.holder());
+            out.instant(claim.until()).fingerprints(claim.inDoubt());
+          },
+          in ->
+              new Claim(
+                  in.number(),
+                  in.number(),
+                  in.text(),
+                  in.instant(),
+                  in.version() == 1 ? Set.of() : in.fingerprints()));
 
-  @Override
-  public Codec<LogKey> keys() {
-    return new LogSchema().keys();
-  }
+  public static final MapSchema<LogKey, Claim> MAP =
+      MapSchema.of("claims", Sync.AWAITED, LogSchema.KEYS, VALUES)
+          .expiring((_, claim) -> claim.until().plus(GRACE))
+          .merging((a, b) ->
+              ORDER.compare(a, b) == 0
+                  ? Versioned.newest(a, b, VALUES)
+                  : Collections.max(List.of(a, b), ORDER))
+          .with(Trait.CONTENDED, Trait.PERISHABLE);
 
-  @Override
-  public Codec<Claim> values() {
-    return new Values();
-  }
-
-  @Override
-  public Versioned<Claim> merge(Versioned<Claim> a, Versioned<Claim> b) {
-    int order = ORDER.compare(a, b);
-    if (order == 0) {
-      return MapSchema.super.merge(a, b);
-    }
-    return order > 0 ? a : b;
-  }
-
-  @Override
-  public boolean isContended() {
-    return true;
-  }
-
-  @Override
-  public boolean outlastsAbsence() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(LogKey key, Claim value) {
-    return value.until().plus(GRACE);
-  }
-
-  private static final class Values implements Codec<Claim> {
-    @Override
-    public byte[] encode(Claim claim) {
-      var fields =
-          new FieldWriter(VERSION)
-              .number(claim.version())
-              .number(claim.epoch())
-              .text(claim.holder())
-              .instant(claim.until())
-              .number(claim.inDoubt().size());
-      claim.inDoubt().stream().sorted().forEach(id -> fields.fixed(id.bits()));
-      return fields.bytes();
-    }
-
-    @Override
-    public Claim decode(byte[] bytes) {
-      var fields = new FieldReader(bytes, VERSION);
-      long version = fields.number();
-      long epoch = fields.number();
-      String holder = fields.text();
-      Instant until = fields.instant();
-      var inDoubt = new HashSet<Fingerprint>();
-      for (int left = fields.version() == 1 ? 0 : fields.count(Long.BYTES); left > 0; left--) {
-        inDoubt.add(new Fingerprint(fields.fixed()));
-      }
-      fields.end();
-      return new Claim(version, epoch, holder, until, inDoubt);
-    }
-  }
+  private ClaimSchema() {}
 }

@@ -3,17 +3,24 @@ package tocsin.notify;
 import java.time.Duration;
 import java.time.Instant;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 
-/// The replicated map `readiness`: the readiness of each member.
-public final class SenderStatusSchema
-    implements MapSchema<String, SenderStatusSchema.SenderStatus> {
-  private static final int VERSION = 2;
-
+/// The replicated map `duty`: the readiness of each member.
+public final class SenderStatusSchema {
   /// A live member without an entry counts as ready.
   private static final Duration KEPT = Duration.ofDays(1);
+
+  private static final Codec<SenderStatus> VALUES =
+      Codec.of(
+          2,
+          (out, status) -> out.flag(status.begun()).instant(status.since()).signed(status.routes()),
+          in ->
+              new SenderStatus(in.flag(), in.instant(), in.version() == 1 ? 0 : (int) in.signed()));
+
+  public static final MapSchema<String, SenderStatus> MAP =
+      MapSchema.of("duty", Sync.AWAITED, Codec.TEXT, VALUES)
+          .expiring((_, status) -> status.since().plus(KEPT));
 
   /// A member's status.
   ///
@@ -22,43 +29,5 @@ public final class SenderStatusSchema
   /// @param routes a hash of its routing tree, or 0 if unknown
   public record SenderStatus(boolean begun, Instant since, int routes) {}
 
-  @Override
-  public String name() {
-    return "duty";
-  }
-
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<SenderStatus> values() {
-    return new Codec<>() {
-      @Override
-      public byte[] encode(SenderStatus shift) {
-        return new FieldWriter(VERSION)
-            .flag(shift.begun())
-            .instant(shift.since())
-            .signed(shift.routes())
-            .bytes();
-      }
-
-      @Override
-      public SenderStatus decode(byte[] bytes) {
-        var fields = new FieldReader(bytes, VERSION);
-        boolean begun = fields.flag();
-        Instant since = fields.instant();
-        int routes = fields.version() == 1 ? 0 : (int) fields.signed();
-        var shift = new SenderStatus(begun, since, routes);
-        fields.end();
-        return shift;
-      }
-    };
-  }
-
-  @Override
-  public Instant expiresAt(String member, SenderStatus shift) {
-    return shift.since().plus(KEPT);
-  }
+  private SenderStatusSchema() {}
 }

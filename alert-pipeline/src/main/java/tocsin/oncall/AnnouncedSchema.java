@@ -5,63 +5,27 @@ import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `on-call-announced`: by schedule, who was on call at its last change. The
 /// last write wins.
-public final class AnnouncedSchema
-    implements MapSchema<String, AnnouncedSchema.Entry>, Codec<AnnouncedSchema.Entry> {
-  private static final int VERSION = 1;
-
+public final class AnnouncedSchema {
   /// Longer than any shift of a rotation.
   private static final Duration RETENTION = Duration.ofDays(400);
+
+  private static final Codec<Entry> VALUES =
+      Codec.of(
+          1,
+          (out, value) -> out.list(new TreeSet<>(value.people()), out::text).instant(value.at()),
+          in -> new Entry(Set.copyOf(in.list(in::text)), in.instant()));
+
+  public static final MapSchema<String, Entry> MAP =
+      MapSchema.of("on-call-announced", Sync.BACKGROUND, Codec.TEXT, VALUES)
+          .expiring((_, value) -> value.at().plus(RETENTION));
 
   /// Who came to be on call, and when.
   public record Entry(Set<String> people, Instant at) {}
 
-  @Override
-  public String name() {
-    return "on-call-announced";
-  }
-
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<Entry> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(String schedule, Entry value) {
-    return value.at().plus(RETENTION);
-  }
-
-  @Override
-  public byte[] encode(Entry value) {
-    FieldWriter out = new FieldWriter(VERSION).number(value.people().size());
-    new TreeSet<>(value.people()).forEach(out::text);
-    return out.instant(value.at()).bytes();
-  }
-
-  @Override
-  public Entry decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var people = new TreeSet<String>();
-    for (int left = in.count(1); left > 0; left--) {
-      people.add(in.text());
-    }
-    var value = new Entry(Set.copyOf(people), in.instant());
-    in.end();
-    return value;
-  }
+  private AnnouncedSchema() {}
 }

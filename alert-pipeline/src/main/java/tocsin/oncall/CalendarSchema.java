@@ -1,18 +1,23 @@
 package tocsin.oncall;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `on-call-calendars`: by schedule, the last calendar that could be read. The
 /// last write wins.
-public final class CalendarSchema
-    implements MapSchema<String, CalendarSchema.Content>, Codec<CalendarSchema.Content> {
-  private static final int VERSION = 1;
+public final class CalendarSchema {
+  public static final MapSchema<String, Content> MAP =
+      MapSchema.of(
+              "on-call-calendars",
+              Sync.BACKGROUND,
+              Codec.TEXT,
+              Codec.of(1, CalendarSchema::write, CalendarSchema::read))
+          .expiring((_, value) -> value.until());
 
   /// The occurrences of a period.
   ///
@@ -25,65 +30,24 @@ public final class CalendarSchema
     }
   }
 
-  @Override
-  public String name() {
-    return "on-call-calendars";
+  private CalendarSchema() {}
+
+  private static void write(FieldWriter out, Content value) {
+    out.instant(value.until());
+    out.list(
+        value.events(),
+        each ->
+            out.instant(each.startsAt())
+                .instant(each.endsAt())
+                .text(each.title())
+                .list(each.attendees(), out::text));
+    out.list(value.warnings(), out::text);
   }
 
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<Content> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(String schedule, Content value) {
-    return value.until();
-  }
-
-  @Override
-  public byte[] encode(Content value) {
-    FieldWriter out = new FieldWriter(VERSION).instant(value.until()).number(value.events().size());
-    for (CalendarEvent event : value.events()) {
-      out.instant(event.startsAt()).instant(event.endsAt()).text(event.title());
-      write(event.attendees(), out);
-    }
-    write(value.warnings(), out);
-    return out.bytes();
-  }
-
-  private static void write(List<String> texts, FieldWriter out) {
-    out.number(texts.size());
-    texts.forEach(out::text);
-  }
-
-  @Override
-  public Content decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    Instant until = in.instant();
-    var events = new ArrayList<CalendarEvent>();
-    for (int left = in.count(1); left > 0; left--) {
-      events.add(new CalendarEvent(in.instant(), in.instant(), in.text(), texts(in)));
-    }
-    var value = new Content(until, events, texts(in));
-    in.end();
-    return value;
-  }
-
-  private static List<String> texts(FieldReader in) {
-    var texts = new ArrayList<String>();
-    for (int left = in.count(1); left > 0; left--) {
-      texts.add(in.text());
-    }
-    return texts;
+  private static Content read(FieldReader in) {
+    return new Content(
+        in.instant(),
+        in.list(() -> new CalendarEvent(in.instant(), in.instant(), in.text(), in.list(in::text))),
+        in.list(in::text));
   }
 }

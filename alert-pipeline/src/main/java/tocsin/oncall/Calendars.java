@@ -85,8 +85,8 @@ public final class Calendars {
       Executor fetchers,
       OnCallMetrics metrics) {
     this.metrics = metrics;
-    this.contents = replication.open(new CalendarSchema(), loop);
-    this.fetches = replication.open(new FetchSchema(), loop);
+    this.contents = replication.open(CalendarSchema.MAP, loop);
+    this.fetches = replication.open(FetchSchema.MAP, loop);
     this.loop = loop;
     this.cluster = cluster;
 

@@ -4,16 +4,30 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `on-call-fetches`: by schedule, the last attempt to read its calendar. It is
 /// apart from the calendar, which is large and seldom changes. The last write wins.
-public final class FetchSchema
-    implements MapSchema<String, FetchSchema.Fetch>, Codec<FetchSchema.Fetch> {
-  private static final int VERSION = 1;
+public final class FetchSchema {
   private static final Duration RETENTION = Duration.ofDays(7);
+
+  private static final Codec<Fetch> VALUES =
+      Codec.of(
+          1,
+          (out, value) ->
+              out.instant(value.at())
+                  .signed(value.settings())
+                  .optional(value.failure(), each -> out.instant(each.since()).text(each.error())),
+          in ->
+              new Fetch(
+                  in.instant(),
+                  (int) in.signed(),
+                  in.optional(() -> new Failure(in.instant(), in.text()))));
+
+  public static final MapSchema<String, Fetch> MAP =
+      MapSchema.of("on-call-fetches", Sync.BACKGROUND, Codec.TEXT, VALUES)
+          .expiring((_, value) -> value.at().plus(RETENTION));
 
   /// An attempt.
   ///
@@ -24,51 +38,5 @@ public final class FetchSchema
   /// The latest error, and the time of the first in a row.
   public record Failure(Instant since, String error) {}
 
-  @Override
-  public String name() {
-    return "on-call-fetches";
-  }
-
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<Fetch> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(String schedule, Fetch value) {
-    return value.at().plus(RETENTION);
-  }
-
-  @Override
-  public byte[] encode(Fetch value) {
-    FieldWriter out =
-        new FieldWriter(VERSION)
-            .instant(value.at())
-            .signed(value.settings())
-            .flag(value.failure().isPresent());
-    value.failure().ifPresent(failure -> out.instant(failure.since()).text(failure.error()));
-    return out.bytes();
-  }
-
-  @Override
-  public Fetch decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var value =
-        new Fetch(
-            in.instant(),
-            (int) in.signed(),
-            in.flag() ? Optional.of(new Failure(in.instant(), in.text())) : Optional.empty());
-    in.end();
-    return value;
-  }
+  private FetchSchema() {}
 }

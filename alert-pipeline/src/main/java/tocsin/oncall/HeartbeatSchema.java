@@ -8,17 +8,27 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `heartbeats`, by name. A merge keeps the earliest start and the latest ping,
 /// so a member that knows nothing of a heartbeat cannot reset it.
-public final class HeartbeatSchema
-    implements MapSchema<String, HeartbeatSchema.Entry>, Codec<HeartbeatSchema.Entry> {
-  private static final int VERSION = 1;
+public final class HeartbeatSchema {
   private static final Duration RETENTION = Duration.ofDays(7);
+
+  private static final Codec<Entry> VALUES =
+      Codec.of(
+          1,
+          (out, value) ->
+              out.instant(value.since())
+                  .optional(value.lastPing(), out::instant)
+                  .instant(value.confirmedAt()),
+          in -> new Entry(in.instant(), in.optional(in::instant), in.instant()));
+
+  public static final MapSchema<String, Entry> MAP =
+      MapSchema.of("heartbeats", Sync.BACKGROUND, Codec.TEXT, VALUES)
+          .expiring((_, value) -> value.confirmedAt().plus(RETENTION))
+          .joinedBy(HeartbeatSchema::merge);
 
   /// What is known of a heartbeat.
   ///
@@ -26,59 +36,12 @@ public final class HeartbeatSchema
   /// @param confirmedAt when a member last wrote that it is still configured
   public record Entry(Instant since, Optional<Instant> lastPing, Instant confirmedAt) {}
 
-  @Override
-  public String name() {
-    return "heartbeats";
-  }
-
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<Entry> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Versioned<Entry> merge(Versioned<Entry> a, Versioned<Entry> b) {
-    return new Versioned<>(
-        merge(a.value(), b.value()), Collections.max(List.of(a.stamp(), b.stamp())));
-  }
+  private HeartbeatSchema() {}
 
   static Entry merge(Entry a, Entry b) {
     return new Entry(
         Collections.min(List.of(a.since(), b.since())),
         Stream.concat(a.lastPing().stream(), b.lastPing().stream()).max(Comparator.naturalOrder()),
         Collections.max(List.of(a.confirmedAt(), b.confirmedAt())));
-  }
-
-  @Override
-  public Instant expiresAt(String name, Entry value) {
-    return value.confirmedAt().plus(RETENTION);
-  }
-
-  @Override
-  public byte[] encode(Entry value) {
-    FieldWriter out =
-        new FieldWriter(VERSION).instant(value.since()).flag(value.lastPing().isPresent());
-    value.lastPing().ifPresent(out::instant);
-    return out.instant(value.confirmedAt()).bytes();
-  }
-
-  @Override
-  public Entry decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var value =
-        new Entry(
-            in.instant(), in.flag() ? Optional.of(in.instant()) : Optional.empty(), in.instant());
-    in.end();
-    return value;
   }
 }

@@ -84,7 +84,7 @@ public final class Heartbeats {
       BuiltInAlerts notices,
       OnCallMetrics metrics) {
     this.metrics = metrics;
-    this.map = replication.open(new HeartbeatSchema(), loop);
+    this.map = replication.open(HeartbeatSchema.MAP, loop);
     this.loop = loop;
     this.cluster = cluster;
     this.notices = notices;

@@ -56,7 +56,7 @@ public final class ScheduleNotices {
       Function<Roster, List<ScheduleProblem>> problems,
       BuiltInAlerts notices) {
     this.problems = problems;
-    this.announced = replication.open(new AnnouncedSchema(), loop);
+    this.announced = replication.open(AnnouncedSchema.MAP, loop);
     this.loop = loop;
     this.rosters = rosters;
     this.notices = notices;

@@ -319,7 +319,7 @@ public final class AlertPipeline {
             new Outbox(maps.outbox(), loop, registry),
             new Pauses(maps.pauses()),
             maps.deferred(),
-            new DeferredSchema().values(),
+            DeferredSchema.MAP.values(),
             replies(),
             escalations,
             recorder,

@@ -1,10 +1,6 @@
 package tocsin.pipeline;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import tocsin.alert.Alert;
 import tocsin.alerts.AlertSchema;
 import tocsin.labels.Labels;
 import tocsin.nflog.LogKey;
@@ -14,82 +10,42 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `deferred-recipients`: the last notification of a key, addressed to the
 /// recipients that still lack it. The last write wins, and its member retries.
-public final class DeferredSchema implements MapSchema<LogKey, Notification>, Codec<Notification> {
-
+public final class DeferredSchema {
   /// Outlasts the longest deadline that the outbox can have.
   private static final Duration RETENTION = Duration.ofDays(7).plusHours(1);
 
-  private static final int VERSION = 1;
-  private static final Codec<Alert> ALERTS = new AlertSchema(Duration.ZERO).values();
+  public static final MapSchema<LogKey, Notification> MAP =
+      MapSchema.of(
+              "deferred-recipients",
+              Sync.BACKGROUND,
+              LogSchema.KEYS,
+              Codec.of(1, DeferredSchema::write, DeferredSchema::read))
+          .expiring((_, value) -> value.now().plus(RETENTION));
 
-  @Override
-  public String name() {
-    return "deferred-recipients";
+  private DeferredSchema() {}
+
+  private static void write(FieldWriter out, Notification value) {
+    out.text(value.groupKey()).text(value.receiver());
+    out.texts(value.groupLabels().toMap()).texts(value.routeLabels().toMap());
+    out.list(value.alerts(), alert -> AlertSchema.EMBEDDED.write(alert, out));
+    out.text(value.reason()).instant(value.now());
+    out.texts(value.receiverData()).text(value.idempotencyKey());
   }
 
-  @Override
-  public Codec<LogKey> keys() {
-    return new LogSchema().keys();
-  }
-
-  @Override
-  public Codec<Notification> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(LogKey key, Notification value) {
-    return value.now().plus(RETENTION);
-  }
-
-  @Override
-  public byte[] encode(Notification value) {
-    FieldWriter out =
-        new FieldWriter(VERSION)
-            .text(value.groupKey())
-            .text(value.receiver())
-            .texts(value.groupLabels().toMap())
-            .texts(value.routeLabels().toMap())
-            .number(value.alerts().size());
-    value.alerts().forEach(alert -> out.block(ALERTS.encode(alert)));
-    return out.text(value.reason())
-        .instant(value.now())
-        .texts(value.receiverData())
-        .text(value.idempotencyKey())
-        .bytes();
-  }
-
-  @Override
-  public Notification decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var value =
-        new Notification(
-            in.text(),
-            in.text(),
-            Labels.of(in.texts()),
-            Labels.of(in.texts()),
-            alerts(in),
-            in.text(),
-            in.instant(),
-            in.texts(),
-            in.text());
-    in.end();
-    return value;
-  }
-
-  private static List<Alert> alerts(FieldReader in) {
-    var alerts = new ArrayList<Alert>();
-    for (int left = in.count(1); left > 0; left--) {
-      alerts.add(ALERTS.decode(in.block()));
-    }
-    return alerts;
+  private static Notification read(FieldReader in) {
+    return new Notification(
+        in.text(),
+        in.text(),
+        Labels.of(in.texts()),
+        Labels.of(in.texts()),
+        in.list(() -> AlertSchema.EMBEDDED.decode(in.block())),
+        in.text(),
+        in.instant(),
+        in.texts(),
+        in.text());
   }
 }

@@ -67,23 +67,23 @@ record PipelineMaps(
   static PipelineMaps open(
       Replication replication, PipelineSettings settings, AlertPool pool, EventLoop loop) {
     return new PipelineMaps(
-        replication.open(new SilenceSchema(settings.retention()), loop),
-        replication.open(new LogSchema(), loop),
-        replication.open(new AlertSchema(settings.keepResolved(), pool), loop),
-        replication.open(new AckSchema(settings.retention()), loop),
-        replication.open(new IncidentSchema(settings.retention()), loop),
-        replication.open(new OverrideSchema(), loop),
-        replication.open(new SenderStatusSchema(), loop),
-        replication.open(new ClaimSchema(), loop),
-        replication.open(new OutboxSchema(), loop),
-        replication.open(new PauseSchema(), loop),
-        replication.open(new ReceiptSchema(), loop),
-        replication.open(new ChoiceSchema(), loop),
-        replication.open(new UptimeSchema(), loop),
-        replication.open(new GroupSchema(), loop),
-        replication.open(new DeferredSchema(), loop),
-        replication.open(new TakingSchema(), loop),
-        replication.open(new NoteSchema(), loop),
-        replication.open(new EventSchema(), loop));
+        replication.open(SilenceSchema.of(settings.retention()), loop),
+        replication.open(LogSchema.MAP, loop),
+        replication.open(AlertSchema.of(settings.keepResolved(), pool), loop),
+        replication.open(AckSchema.of(settings.retention()), loop),
+        replication.open(IncidentSchema.of(settings.retention()), loop),
+        replication.open(OverrideSchema.MAP, loop),
+        replication.open(SenderStatusSchema.MAP, loop),
+        replication.open(ClaimSchema.MAP, loop),
+        replication.open(OutboxSchema.MAP, loop),
+        replication.open(PauseSchema.MAP, loop),
+        replication.open(ReceiptSchema.MAP, loop),
+        replication.open(ChoiceSchema.MAP, loop),
+        replication.open(UptimeSchema.MAP, loop),
+        replication.open(GroupSchema.MAP, loop),
+        replication.open(DeferredSchema.MAP, loop),
+        replication.open(TakingSchema.MAP, loop),
+        replication.open(NoteSchema.MAP, loop),
+        replication.open(EventSchema.MAP, loop));
   }
 }

@@ -47,8 +47,8 @@ public final class Absences {
     this.teamLabel = teamLabel;
     this.loop = loop;
     this.self = self;
-    absenceMap = copied(replication.open(new AbsenceSchema(), loop), entries);
-    retirementMap = copied(replication.open(new RetirementSchema(), loop), retirements);
+    absenceMap = copied(replication.open(AbsenceSchema.MAP, loop), entries);
+    retirementMap = copied(replication.open(RetirementSchema.MAP, loop), retirements);
     loop.after(RENEW_INTERVAL, this::renew);
   }
 

@@ -63,7 +63,7 @@ public final class RecurringSilences {
       EventLoop loop,
       Silences silences,
       BiFunction<String, Silence, CompletionStage<Void>> onSaved) {
-    this.map = replication.open(new RecurringSchema(), loop);
+    this.map = replication.open(RecurringSchema.MAP, loop);
     this.loop = loop;
     this.silences = silences;
     this.onSaved = onSaved;

@@ -2,57 +2,62 @@ package tocsin.silence;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
+import tocsin.replica.MapSchema.Trait;
 import tocsin.replica.Replication;
 import tocsin.replica.Versioned;
 
 /// The replicated map `silences`. The newest write wins, but an early expiry beats a concurrent
 /// extension: an extra page is better than an alert that stays muted unnoticed.
-public final class SilenceSchema implements MapSchema<String, Silence> {
-  private static final int VERSION = 1;
+public final class SilenceSchema {
+  private static final Codec<Silence> VALUES =
+      Codec.of(1, SilenceSchema::write, SilenceSchema::read);
 
-  private final Duration retention;
+  private SilenceSchema() {}
 
   /// Keeps silences for `retention` after they end, and at least long enough that a returning
   /// member cannot revive an expired one.
-  public SilenceSchema(Duration retention) {
-    this.retention =
-        retention.compareTo(Replication.LONGEST_ABSENCE) > 0
-            ? retention
-            : Replication.LONGEST_ABSENCE;
+  public static MapSchema<String, Silence> of(Duration retention) {
+    Duration kept = Collections.max(List.of(retention, Replication.LONGEST_ABSENCE));
+    return MapSchema.of("silences", Sync.AWAITED, Codec.TEXT, VALUES)
+        .expiring((_, silence) -> silence.endsAt().plus(kept))
+        .merging(SilenceSchema::merge)
+        .with(Trait.REFUSED_WITHOUT_DISK);
   }
 
-  @Override
-  public String name() {
-    return "silences";
+  /// The encoded size in bytes.
+  static int size(Silence silence) {
+    return VALUES.encode(silence).length;
   }
 
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
+  private static void write(FieldWriter out, Silence silence) {
+    MatcherCodec.write(out.text(silence.id()), silence.matchers());
+    out.instant(silence.startsAt()).instant(silence.endsAt()).instant(silence.updatedAt());
+    out.text(silence.createdBy()).text(silence.comment());
+    out.texts(silence.annotations()).flag(silence.expired());
   }
 
-  @Override
-  public Codec<Silence> values() {
-    return new Values();
+  private static Silence read(FieldReader in) {
+    return new Silence(
+        in.text(),
+        MatcherCodec.read(in),
+        in.instant(),
+        in.instant(),
+        in.instant(),
+        in.text(),
+        in.text(),
+        in.texts(),
+        in.flag());
   }
 
-  @Override
-  public Instant expiresAt(String key, Silence value) {
-    return value.endsAt().plus(retention);
-  }
-
-  @Override
-  public boolean isRefusedWithoutDisk() {
-    return true;
-  }
-
-  @Override
-  public Versioned<Silence> merge(Versioned<Silence> a, Versioned<Silence> b) {
-    Versioned<Silence> newest = MapSchema.super.merge(a, b);
+  private static Versioned<Silence> merge(Versioned<Silence> a, Versioned<Silence> b) {
+    Versioned<Silence> newest = Versioned.newest(a, b, VALUES);
     if (!a.value().expired() && !b.value().expired()) {
       return newest;
     }
@@ -66,45 +71,5 @@ public final class SilenceSchema implements MapSchema<String, Silence> {
       return b.endsAt();
     }
     return b.expired() && b.endsAt().isBefore(a.endsAt()) ? b.endsAt() : a.endsAt();
-  }
-
-  /// The encoded size in bytes.
-  static int size(Silence silence) {
-    return new Values().encode(silence).length;
-  }
-
-  private static final class Values implements Codec<Silence> {
-    @Override
-    public byte[] encode(Silence silence) {
-      var fields = new FieldWriter(VERSION).text(silence.id());
-      MatcherCodec.write(fields, silence.matchers());
-      return fields
-          .instant(silence.startsAt())
-          .instant(silence.endsAt())
-          .instant(silence.updatedAt())
-          .text(silence.createdBy())
-          .text(silence.comment())
-          .texts(silence.annotations())
-          .flag(silence.expired())
-          .bytes();
-    }
-
-    @Override
-    public Silence decode(byte[] bytes) {
-      var fields = new FieldReader(bytes, VERSION);
-      var silence =
-          new Silence(
-              fields.text(),
-              MatcherCodec.read(fields),
-              fields.instant(),
-              fields.instant(),
-              fields.instant(),
-              fields.text(),
-              fields.text(),
-              fields.texts(),
-              fields.flag());
-      fields.end();
-      return silence;
-    }
   }
 }

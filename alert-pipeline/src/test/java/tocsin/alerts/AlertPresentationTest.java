@@ -11,6 +11,7 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.labels.TextPool;
 import tocsin.replica.FieldReader;
+import tocsin.replica.MapSchema;
 
 class AlertPresentationTest {
   private static final Instant AT = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -18,7 +19,8 @@ class AlertPresentationTest {
   private static final Alert POSTED =
       alert(Labels.annotations("description", ""))
           .withOffsets(ZoneOffset.ofHours(8), ZoneOffset.of("-03:30"));
-  private final AlertSchema schema = new AlertSchema(Duration.ZERO, AlertPool.small());
+  private final MapSchema<AlertKey, Alert> schema =
+      AlertSchema.of(Duration.ZERO, AlertPool.small());
 
   private static Alert alert(Labels annotations) {
     return new Alert(Labels.of("a", "b"), annotations, AT, AT.plusSeconds(60), AT, "", false);

@@ -113,7 +113,7 @@ final class RefreshInMemoryTest {
   private AlertStore store(String member) {
     var memory = new MemoryBudget(5_000_000, Map.of()).pool(MemoryUse.ALERTS);
     return new AlertStore(
-        network.start(member).open(new AlertSchema(Duration.ofHours(1)), loop),
+        network.start(member).open(AlertSchema.of(Duration.ofHours(1)), loop),
         loop,
         member,
         new AlertLimits(

@@ -26,9 +26,7 @@ final class RuleFloodTest {
   private final MemoryBudget budget = new MemoryBudget(5_000_000, Map.of());
   private final AlertStore store =
       new AlertStore(
-          new PeerNetwork(loop, Duration.ZERO)
-              .start("a")
-              .open(new AlertSchema(Duration.ZERO), loop),
+          new PeerNetwork(loop, Duration.ZERO).start("a").open(AlertSchema.of(Duration.ZERO), loop),
           loop,
           "a",
           new AlertLimits(

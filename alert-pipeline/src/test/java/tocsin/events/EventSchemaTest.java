@@ -57,7 +57,7 @@ class EventSchemaTest {
 
   @Test
   void keysAndRecordsAreDecodedAsTheyWereEncoded() {
-    var schema = new EventSchema();
+    var schema = EventSchema.MAP;
     EventKey key = EventKey.of("uptime", "shop");
     assertThat(schema.keys().decode(schema.keys().encode(key))).isEqualTo(key);
     Codec<EventRecord> codec = schema.values();

@@ -9,13 +9,14 @@ import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tocsin.labels.Fingerprint;
+import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
 final class AckSchemaTest {
   private static final Instant NOW = Instant.parse("2026-08-16T10:00:30.123Z");
 
-  private final AckSchema schema = new AckSchema(Duration.ofDays(5));
+  private final MapSchema<Fingerprint, Acknowledgement> schema = AckSchema.of(Duration.ofDays(5));
 
   /// Few distinct values, so that all kinds of ties occur.
   private static Versioned<Acknowledgement> ack(int choice) {
@@ -56,7 +57,7 @@ final class AckSchemaTest {
       assertThat(schema.keys().decode(schema.keys().encode(alert)))
           .as("choice %d", choice)
           .isEqualTo(alert);
-      var incidents = new IncidentSchema(Duration.ofDays(5));
+      var incidents = IncidentSchema.of(Duration.ofDays(5));
       var incident = new Incident(Map.of(alert, NOW, new Fingerprint(7), NOW.plusNanos(1)), NOW);
       assertThat(incidents.values().decode(incidents.values().encode(incident)))
           .isEqualTo(incident);

@@ -23,7 +23,7 @@ class ResponderSchemasTest {
   @Test
   void theNegativeTurnOfAJoinedAlertFitsTheReleasedFormat() {
     assertRoundTrip(
-        new AckSchema(Duration.ZERO),
+        AckSchema.of(Duration.ZERO),
         new Acknowledgement(at(1), Acknowledgement.JOINED, "ana", "", at(2), at(3), false));
   }
 
@@ -32,9 +32,9 @@ class ResponderSchemasTest {
     var taking =
         new Taking(
             "ana", "On it", at(1), at(2), at(3), "db", "5m", List.of("team"), List.of(ALERT));
-    assertRoundTrip(new TakingSchema(), new TakingSchema.Entry(List.of(taking, taking), at(4)));
+    assertRoundTrip(TakingSchema.MAP, new TakingSchema.Entry(List.of(taking, taking), at(4)));
     assertRoundTrip(
-        new NoteSchema(),
+        NoteSchema.MAP,
         new Note("ana", "Failing over", at(2), at(1), ALERT, List.of(ALERT.fingerprint())));
   }
 }

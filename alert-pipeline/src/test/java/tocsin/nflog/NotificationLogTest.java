@@ -22,7 +22,7 @@ final class NotificationLogTest {
     Duration repeat = Duration.ofHours(4);
     var log =
         new NotificationLog(
-            new HomeReplication("a").open(new LogSchema(), loop),
+            new HomeReplication("a").open(LogSchema.MAP, loop),
             loop,
             repeat,
             _ -> {},
@@ -45,7 +45,7 @@ final class NotificationLogTest {
     Duration repeat = Duration.ofHours(4);
     var log =
         new NotificationLog(
-            new HomeReplication("a").open(new LogSchema(), loop),
+            new HomeReplication("a").open(LogSchema.MAP, loop),
             loop,
             repeat,
             _ -> {},
@@ -78,7 +78,7 @@ final class NotificationLogTest {
     var dropped = new AtomicInteger();
     var log =
         new NotificationLog(
-            new HomeReplication("a").open(new LogSchema(), loop),
+            new HomeReplication("a").open(LogSchema.MAP, loop),
             loop,
             Duration.ofDays(5),
             dropped::addAndGet,

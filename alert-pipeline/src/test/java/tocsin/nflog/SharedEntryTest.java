@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import tocsin.labels.Fingerprint;
 import tocsin.replica.FieldWriter;
+import tocsin.replica.MapSchema;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 
@@ -18,7 +19,7 @@ class SharedEntryTest {
   private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
   private static final Fingerprint X = new Fingerprint(1);
   private static final Fingerprint Y = new Fingerprint(2);
-  private static final LogSchema SCHEMA = new LogSchema();
+  private static final MapSchema<LogKey, SharedEntry> SCHEMA = LogSchema.MAP;
 
   private static LogEntry version(long second, Set<Fingerprint> firing, Set<Fingerprint> resolved) {
     Instant at = START.plusSeconds(second);

@@ -15,7 +15,7 @@ final class CallSpacingTest {
   private final PeerNetwork network = new PeerNetwork(loop, Duration.ofMillis(5));
 
   private CallSpacing member(String name) {
-    var pauses = new Pauses(network.start(name).open(new PauseSchema(), loop));
+    var pauses = new Pauses(network.start(name).open(PauseSchema.MAP, loop));
     var spacing =
         new CallSpacing(
             "ana", Duration.ofMinutes(1), pauses, Peers.alone(name), loop, Duration.ofSeconds(2));

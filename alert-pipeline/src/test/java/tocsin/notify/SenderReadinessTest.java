@@ -7,6 +7,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tocsin.loop.VirtualLoop;
+import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
@@ -15,7 +16,7 @@ import tocsin.testkit.HomeReplication;
 /// Peers drop an expired announcement, and then wait for this member whatever its routes are.
 final class SenderReadinessTest {
   private final VirtualLoop loop = new VirtualLoop(Instant.parse("2026-01-01T00:00:00Z"));
-  private final SenderStatusSchema schema = new SenderStatusSchema();
+  private final MapSchema<String, SenderStatusSchema.SenderStatus> schema = SenderStatusSchema.MAP;
   private final ReplicatedMap<String, SenderStatusSchema.SenderStatus> map =
       new HomeReplication("a").open(schema, loop);
   private final SenderReadiness readiness =

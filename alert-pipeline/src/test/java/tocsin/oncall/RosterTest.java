@@ -181,10 +181,10 @@ final class RosterTest {
 
   @Test
   void anOverrideSurvivesItsEncoding() {
-    var schema = new OverrideSchema();
+    var schema = OverrideSchema.MAP;
     ShiftOverride value = override(1, "", "ana", "01-01T12:00", "01-02T12:00");
     assertThat(List.of(value, value.deleted(utc("01-01T13:00"))))
-        .allMatch(each -> schema.decode(schema.encode(each)).equals(each));
+        .allMatch(each -> schema.values().decode(schema.values().encode(each)).equals(each));
   }
 
   /// Shifts and their starts come from the boundaries alone, so a missing one would show here.

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import tocsin.replica.MapSchema;
 
 final class PauseSchemaTest {
   private static final Instant NOW = Instant.parse("2026-08-16T10:00:30.123Z");
 
-  private final PauseSchema schema = new PauseSchema();
+  private final MapSchema<IntegrationId, Pause> schema = PauseSchema.MAP;
 
   @Test
   void encodingRoundTrips() {

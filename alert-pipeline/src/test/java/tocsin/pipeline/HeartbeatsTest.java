@@ -177,7 +177,7 @@ final class HeartbeatsTest {
 
   @Test
   void theMergeIsCommutativeAssociativeAndIdempotent() {
-    var schema = new HeartbeatSchema();
+    var schema = HeartbeatSchema.MAP;
     var random = new Random(1);
     Supplier<Instant> time = () -> Instant.ofEpochSecond(random.nextInt(4));
     Supplier<Versioned<HeartbeatSchema.Entry>> any =
@@ -196,7 +196,7 @@ final class HeartbeatsTest {
       assertThat(schema.merge(schema.merge(a, b), c))
           .isEqualTo(schema.merge(a, schema.merge(b, c)));
       assertThat(schema.merge(a, a)).isEqualTo(a);
-      assertThat(schema.decode(schema.encode(a.value()))).isEqualTo(a.value());
+      assertThat(schema.values().decode(schema.values().encode(a.value()))).isEqualTo(a.value());
     }
   }
 }

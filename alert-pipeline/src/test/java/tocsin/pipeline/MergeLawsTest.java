@@ -55,7 +55,7 @@ final class MergeLawsTest {
   @Test
   void leases() {
     check(
-        new ClaimSchema(),
+        ClaimSchema.MAP,
         () ->
             new Claim(
                 random.nextInt(2),
@@ -67,14 +67,14 @@ final class MergeLawsTest {
 
   @Test
   void groupTimers() {
-    check(new GroupSchema(), () -> new GroupState(random.nextInt(3), time(), random.nextBoolean()));
+    check(GroupSchema.MAP, () -> new GroupState(random.nextInt(3), time(), random.nextBoolean()));
   }
 
   @Test
   void recurringSilences() {
     var always = new SilenceWindows(List.of(TimeInterval.ALWAYS));
     check(
-        new RecurringSchema(),
+        RecurringSchema.MAP,
         () ->
             new RecurringEntry(
                 new RecurringSilence(
@@ -89,7 +89,7 @@ final class MergeLawsTest {
   void missedIncidents() {
     Instant start = Instant.EPOCH;
     var skip = new BacklogEntry.Skip(Muting.Cause.SILENCE, List.of("id"), "silenced by id");
-    var schema = new BacklogSchema(Duration.ZERO);
+    var schema = BacklogSchema.of(Duration.ZERO);
     Supplier<BacklogEntry> entries =
         () ->
             new BacklogEntry(
@@ -105,7 +105,7 @@ final class MergeLawsTest {
 
   @Test
   void holds() {
-    var schema = new HoldSchema();
+    var schema = HoldSchema.MAP;
     Supplier<HoldSchema.Hold> holds =
         () ->
             new HoldSchema.Hold(
@@ -114,21 +114,23 @@ final class MergeLawsTest {
                 time(),
                 List.of(new Period(time(), time())));
     HoldSchema.Hold hold = holds.get();
-    assertThat(schema.decode(schema.encode(hold))).isEqualTo(hold);
+    assertThat(schema.values().decode(schema.values().encode(hold))).isEqualTo(hold);
     var earlier = new HoldSchema.Hold(Optional.empty(), Instant.EPOCH, Instant.EPOCH, List.of());
     for (int version : List.of(1, 2)) {
       var out = new FieldWriter(version).flag(false).instant(Instant.EPOCH).instant(Instant.EPOCH);
-      assertThat(schema.decode((version == 2 ? out.flag(true) : out).bytes())).isEqualTo(earlier);
+      assertThat(schema.values().decode((version == 2 ? out.flag(true) : out).bytes()))
+          .isEqualTo(earlier);
     }
     FieldWriter third =
         new FieldWriter(3).flag(false).instant(Instant.EPOCH).instant(Instant.EPOCH);
-    assertThat(schema.decode(third.number(0).number(1).text("a route").bytes())).isEqualTo(earlier);
+    assertThat(schema.values().decode(third.number(0).number(1).text("a route").bytes()))
+        .isEqualTo(earlier);
     check(schema, holds);
   }
 
   @Test
   void occurrences() {
-    var schema = new OccurrenceSchema(Duration.ZERO);
+    var schema = OccurrenceSchema.of(Duration.ZERO);
     Supplier<Period> periods = () -> new Period(time().plusSeconds(random.nextInt(9)), time());
     Supplier<Occurrences> entries =
         () ->
@@ -140,38 +142,38 @@ final class MergeLawsTest {
                 new Occurrences.Rewound(time(), List.of(periods.get())),
                 time());
     Occurrences entry = entries.get();
-    assertThat(schema.decode(schema.encode(entry))).isEqualTo(entry);
+    assertThat(schema.values().decode(schema.values().encode(entry))).isEqualTo(entry);
     check(schema, entries);
   }
 
   @Test
   void exemptions() {
-    var schema = new ExemptionSchema();
+    var schema = ExemptionSchema.MAP;
     var exemption = new ExemptionSchema.Exemption(time(), List.of(member(), member()), time());
-    assertThat(schema.decode(schema.encode(exemption))).isEqualTo(exemption);
+    assertThat(schema.values().decode(schema.values().encode(exemption))).isEqualTo(exemption);
     check(schema, () -> exemption);
   }
 
   @Test
   void cycleChoices() {
-    var schema = new ChoiceSchema();
+    var schema = ChoiceSchema.MAP;
     var choice = new ChoiceSchema.Choice(time(), time());
-    assertThat(schema.decode(schema.encode(choice))).isEqualTo(choice);
+    assertThat(schema.values().decode(schema.values().encode(choice))).isEqualTo(choice);
     check(schema, () -> new ChoiceSchema.Choice(time(), time()));
   }
 
   @Test
   void rechecks() {
-    var schema = new RecheckSchema(Duration.ZERO);
+    var schema = RecheckSchema.of(Duration.ZERO);
     List<Period> doubted = List.of(new Period(time(), time()));
     var recheck = new Recheck(Labels.of("site", "Zürich"), doubted, Instant.MAX, time());
-    assertThat(schema.decode(schema.encode(recheck))).isEqualTo(recheck);
+    assertThat(schema.values().decode(schema.values().encode(recheck))).isEqualTo(recheck);
     check(schema, () -> recheck);
   }
 
   @Test
   void uptime() {
-    var schema = new UptimeSchema();
+    var schema = UptimeSchema.MAP;
     var restored = new UptimeSchema.Period(time(), Optional.of(time()));
     assertThat(schema.values().decode(schema.values().encode(restored))).isEqualTo(restored);
     check(
@@ -182,7 +184,7 @@ final class MergeLawsTest {
 
   @Test
   void receipts() {
-    var schema = new ReceiptSchema();
+    var schema = ReceiptSchema.MAP;
     List<Receipt.State> states = List.of(Receipt.State.values());
     Supplier<Receipt> receipts =
         () ->
@@ -200,7 +202,7 @@ final class MergeLawsTest {
                 states.get(random.nextInt(states.size())),
                 member());
     Receipt receipt = receipts.get();
-    assertThat(schema.decode(schema.encode(receipt))).isEqualTo(receipt);
+    assertThat(schema.values().decode(schema.values().encode(receipt))).isEqualTo(receipt);
     check(schema, receipts);
   }
 

@@ -155,9 +155,9 @@ final class OutboxTest {
     Instant end = world.start.plus(Duration.ofDays(1));
     var sent = new LogEntry(world.start, firing, Set.of(), Set.of(), Map.of(), end);
     var before = world.network.start("a");
-    before.open(new LogSchema(), world.loop).put(key, SharedEntry.first(sent));
+    before.open(LogSchema.MAP, world.loop).put(key, SharedEntry.first(sent));
     before
-        .open(new OutboxSchema(), world.loop)
+        .open(OutboxSchema.MAP, world.loop)
         .put(
             key,
             new OutboxEntry(

@@ -159,7 +159,7 @@ final class PausesTest {
     world
         .network
         .start("a")
-        .open(new PauseSchema(), world.loop)
+        .open(PauseSchema.MAP, world.loop)
         .put(
             new IntegrationId("pager", "webhook", 0),
             new Pause(world.start, world.start.plus(Duration.ofDays(1)), false));

@@ -61,8 +61,10 @@ class AbsencesTest {
     var entry = new AbsenceSchema.Entry(absence, true, NOW);
     var retirement = new RetirementSchema.Entry(absence, NOW);
 
-    assertThat(new AbsenceSchema().decode(new AbsenceSchema().encode(entry))).isEqualTo(entry);
-    assertThat(new RetirementSchema().decode(new RetirementSchema().encode(retirement)))
+    assertThat(AbsenceSchema.MAP.values().decode(AbsenceSchema.MAP.values().encode(entry)))
+        .isEqualTo(entry);
+    assertThat(
+            RetirementSchema.MAP.values().decode(RetirementSchema.MAP.values().encode(retirement)))
         .isEqualTo(retirement);
   }
 }

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.replica.MapSchema;
 import tocsin.replica.Replication;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -20,7 +21,7 @@ import tocsin.testkit.SimLoop;
 
 /// What members agree on after they have changed one silence concurrently.
 final class SilenceMergeTest {
-  private static final SilenceSchema SCHEMA = new SilenceSchema(Duration.ofDays(5));
+  private static final MapSchema<String, Silence> SCHEMA = SilenceSchema.of(Duration.ofDays(5));
   private static final List<Matcher> MATCHERS = List.of(Matcher.equal("alertname", "Down"));
   private static final Labels ALERT = Labels.of("alertname", "Down");
 
@@ -149,9 +150,9 @@ final class SilenceMergeTest {
   @Test
   void aSilenceIsKeptForItsRetentionAndForAtLeastTheLongestAbsence() {
     Silence silence = silence(0, 60, 0, "first");
-    assertThat(new SilenceSchema(Duration.ofHours(1)).expiresAt("id", silence))
+    assertThat(SilenceSchema.of(Duration.ofHours(1)).expiresAt("id", silence))
         .isEqualTo(minute(60).plus(Replication.LONGEST_ABSENCE));
-    assertThat(new SilenceSchema(Duration.ofDays(30)).expiresAt("id", silence))
+    assertThat(SilenceSchema.of(Duration.ofDays(30)).expiresAt("id", silence))
         .isEqualTo(minute(60).plus(Duration.ofDays(30)));
   }
 

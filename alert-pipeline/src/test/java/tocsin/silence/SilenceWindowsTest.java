@@ -70,7 +70,7 @@ class SilenceWindowsTest {
 
   @Test
   void entriesSurviveEncodingAndMergeInAnyOrder() {
-    var schema = new RecurringSchema();
+    var schema = RecurringSchema.MAP;
     var random = new Random(2);
     for (int round = 0; round < 300; round++) {
       var a = entry(random);

@@ -22,7 +22,7 @@ final class SilencesTest {
       new Silences(
           new PeerNetwork(loop, Duration.ofMillis(5))
               .start("a")
-              .open(new SilenceSchema(Duration.ofDays(5)), loop),
+              .open(SilenceSchema.of(Duration.ofDays(5)), loop),
           loop,
           () -> "made",
           new SilenceLimits(0, 0, Duration.ofDays(5)),

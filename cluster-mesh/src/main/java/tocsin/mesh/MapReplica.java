@@ -22,6 +22,7 @@ import tocsin.durable.NotDurableException;
 import tocsin.durable.RecordLog;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Trait;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
@@ -135,7 +136,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
   /// An idle map ticks only to compare digests, unless it must notice that its loop has stopped.
   private long tickSpacing() {
-    if (schema.isContended()
+    if (schema.is(Trait.CONTENDED)
         || !informed
         || !waiting.isEmpty()
         || !queues.areIdle()
@@ -202,7 +203,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
   @Override
   public CompletionStage<WriteResult> write(K key, V value, Duration limit) {
-    if (schema.isRefusedWithoutDisk()) {
+    if (schema.is(Trait.REFUSED_WITHOUT_DISK)) {
       return writeAhead(List.of(Map.entry(key, value))).thenCompose(first -> result(first, limit));
     }
     store.write(key, value);
@@ -245,7 +246,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
   @Override
   public Writes<K, V> writes() {
-    return schema.isRefusedWithoutDisk() ? new DurableWrites() : new ImmediateWrites();
+    return schema.is(Trait.REFUSED_WITHOUT_DISK) ? new DurableWrites() : new ImmediateWrites();
   }
 
   private final class ImmediateWrites implements Writes<K, V> {
@@ -286,10 +287,10 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     Duration within =
         with.timing()
             .confirmWithin()
-            .multipliedBy(schema.isReadAfterWrite() ? READ_AFTER_WRITE_TIMEOUTS : 1);
+            .multipliedBy(schema.is(Trait.READ_AFTER_WRITE) ? READ_AFTER_WRITE_TIMEOUTS : 1);
     return new Confirmation(
         loop.monotonicNanos() + within.toNanos(),
-        schema.isContended() || schema.isReadAfterWrite());
+        schema.is(Trait.CONTENDED) || schema.is(Trait.READ_AFTER_WRITE));
   }
 
   private Confirmation replicate(List<K> keys) {
@@ -445,7 +446,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
     if (!closed) {
       var ack = new Frame.Ack(schema.name(), number, whole);
       Frame reply =
-          schema.isContended()
+          schema.is(Trait.CONTENDED)
               ? new Frame.ConflictReply(
                   ack,
                   conflicts.stream().map(store::encoded).filter(entry -> entry.length > 0).toList())
@@ -475,7 +476,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
         }
         if (store.merge(key, value)) {
           queues.passOn(key, value.stamp().member());
-        } else if (schema.isContended()) {
+        } else if (schema.is(Trait.CONTENDED)) {
           conflicts.add(key);
         }
         yield true;
@@ -526,7 +527,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
   }
 
   boolean hasStalled() {
-    return schema.isContended() && stalls.hasStalled();
+    return schema.is(Trait.CONTENDED) && stalls.hasStalled();
   }
 
   private void tick() {
@@ -549,7 +550,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
       queues.livePeers().forEach(rounds::end);
       queues.resyncAll().forEach(antiEntropy::begin);
     }
-    if (schema.isContended()) {
+    if (schema.is(Trait.CONTENDED)) {
       excuse(stalls.beat());
     }
     fetchAwaitedState();

@@ -13,6 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Trait;
 
 /// The delta queues of a map, one for each live peer. Those of lost peers are kept for a while, so
 /// a peer that returns soon gets exactly what it missed.
@@ -61,7 +62,7 @@ final class PeerDeltaQueues<K> {
   PeerDeltaQueues(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
     this.map = schema.name();
     this.known = schema.isAwaited();
-    this.awaitsAll = schema.isContended() || schema.isReadAfterWrite();
+    this.awaitsAll = schema.is(Trait.CONTENDED) || schema.is(Trait.READ_AFTER_WRITE);
     this.loop = loop;
     this.links = with.links();
     this.timing = with.timing();

@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import tocsin.durable.RecordLog;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Trait;
 import tocsin.replica.NewerVersionException;
 import tocsin.replica.ReplicatedMap.Watcher;
 import tocsin.replica.Replication;
@@ -90,7 +91,7 @@ final class ReplicaStore<K, V> {
   private long firstHorizon() {
     long wall = ExpiryWatermark.minuteOf(loop.now());
     long left = restoredFrom.map(Instant::toEpochMilli).orElse(newest);
-    return isLongAgo(left) && schema.outlastsAbsence() ? left / 60_000 : wall;
+    return isLongAgo(left) && !schema.is(Trait.PERISHABLE) ? left / 60_000 : wall;
   }
 
   /// When this member last ran, in epoch milliseconds; 0 if it has no state of this map.
@@ -315,7 +316,7 @@ final class ReplicaStore<K, V> {
   /// it, so that the log notices when the disk has recovered.
   private byte[] toRetry(K key) {
     byte[] entry = encoded(key);
-    return entry.length == 0 && schema.isRefusedWithoutDisk()
+    return entry.length == 0 && schema.is(Trait.REFUSED_WITHOUT_DISK)
         ? Entry.encodeDropped(schema, key, 0)
         : entry;
   }

@@ -33,27 +33,8 @@ final class ContentsTest {
       };
 
   private static final MapSchema<Integer, Integer> SCHEMA =
-      new MapSchema<>() {
-        @Override
-        public String name() {
-          return "numbers";
-        }
-
-        @Override
-        public Codec<Integer> keys() {
-          return NUMBERS;
-        }
-
-        @Override
-        public Codec<Integer> values() {
-          return NUMBERS;
-        }
-
-        @Override
-        public Instant expiresAt(Integer key, Integer value) {
-          return value == 0 ? Instant.MAX : Instant.ofEpochSecond(60L * value);
-        }
-      };
+      MapSchema.of("numbers", MapSchema.Sync.AWAITED, NUMBERS, NUMBERS)
+          .expiring((_, value) -> value == 0 ? Instant.MAX : Instant.ofEpochSecond(60L * value));
 
   private final EntryEncoder<Integer, Integer> encoder = new EntryEncoder<>(SCHEMA);
   private final Map<Integer, StoredEntry<Integer, Integer>> expected = new HashMap<>();

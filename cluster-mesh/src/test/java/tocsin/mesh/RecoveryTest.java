@@ -2,7 +2,6 @@ package tocsin.mesh;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -28,27 +27,7 @@ final class RecoveryTest {
       };
 
   static final MapSchema<String, String> SCHEMA =
-      new MapSchema<>() {
-        @Override
-        public String name() {
-          return "texts";
-        }
-
-        @Override
-        public Codec<String> keys() {
-          return TEXTS;
-        }
-
-        @Override
-        public Codec<String> values() {
-          return TEXTS;
-        }
-
-        @Override
-        public Instant expiresAt(String key, String value) {
-          return Instant.MAX;
-        }
-      };
+      MapSchema.of("texts", MapSchema.Sync.AWAITED, TEXTS, TEXTS);
 
   @Test
   void parallelDecodingKeepsTheOrder() {

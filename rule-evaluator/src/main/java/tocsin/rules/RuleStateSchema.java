@@ -9,68 +9,43 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Optional;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.replica.Codec;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 import tocsin.replica.NewerVersionException;
-import tocsin.replica.Versioned;
 
 /// The replicated map `rule-state`, from which a new owner continues `for` timers. The later
 /// evaluation wins, then the later write. Keeping the earlier start of two partitioned members
 /// instead would not be associative, so the engine restores it with a new write.
-public final class RuleStateSchema implements MapSchema<RuleAlertKey, RuleAlert> {
+public final class RuleStateSchema {
   private static final Duration RETENTION = Duration.ofDays(5);
   private static final Duration TOMBSTONE_RETENTION = Duration.ofHours(6);
   private static final int VERSION = 1;
   private static final int MAX_LABELS = 1_000;
 
-  @Override
-  public String name() {
-    return "rule-state";
-  }
+  public static final MapSchema<RuleAlertKey, RuleAlert> MAP =
+      MapSchema.of(
+              "rule-state",
+              Sync.AWAITED,
+              Codec.asText(key -> key.alert() + key.rule(), RuleStateSchema::key),
+              new Values())
+          .expiring((_, value) ->
+              value.evaluatedAt().plus(value.state().isPresent() ? RETENTION : TOMBSTONE_RETENTION))
+          .greatestBy(Comparator.comparing(RuleAlert::evaluatedAt));
 
-  @Override
-  public Codec<RuleAlertKey> keys() {
-    return new Keys();
-  }
+  private RuleStateSchema() {}
 
-  @Override
-  public Codec<RuleAlert> values() {
-    return new Values();
-  }
-
-  @Override
-  public Versioned<RuleAlert> merge(Versioned<RuleAlert> a, Versioned<RuleAlert> b) {
-    int order = a.value().evaluatedAt().compareTo(b.value().evaluatedAt());
-    if (order == 0) {
-      return MapSchema.super.merge(a, b);
+  private static RuleAlertKey key(String text) {
+    if (text.length() < 16) {
+      throw new IllegalArgumentException(
+          "rule state key is too short: " + text.length() + " characters");
     }
-    return order > 0 ? a : b;
-  }
-
-  @Override
-  public Instant expiresAt(RuleAlertKey key, RuleAlert value) {
-    return value.evaluatedAt().plus(value.state().isPresent() ? RETENTION : TOMBSTONE_RETENTION);
-  }
-
-  private static final class Keys implements Codec<RuleAlertKey> {
-    @Override
-    public byte[] encode(RuleAlertKey key) {
-      return (key.alert() + key.rule()).getBytes(StandardCharsets.UTF_8);
-    }
-
-    @Override
-    public RuleAlertKey decode(byte[] bytes) {
-      String text = new String(bytes, StandardCharsets.UTF_8);
-      if (text.length() < 16) {
-        throw new IllegalArgumentException(
-            "rule state key is too short: " + text.length() + " characters");
-      }
-      return new RuleAlertKey(text.substring(16), Fingerprint.parse(text.substring(0, 16)));
-    }
+    return new RuleAlertKey(text.substring(16), Fingerprint.parse(text.substring(0, 16)));
   }
 
   private static final class Values implements Codec<RuleAlert> {

@@ -9,7 +9,7 @@ import tocsin.testkit.Draw;
 
 class AlertTimelineSchemaTest extends SchemaProperties<RuleAlertKey, AlertTimeline> {
   AlertTimelineSchemaTest() {
-    super(new AlertTimelineSchema(), draw -> new Versioned<>(timeline(draw), stamp(draw)));
+    super(AlertTimelineSchema.MAP, draw -> new Versioned<>(timeline(draw), stamp(draw)));
   }
 
   private static AlertTimeline timeline(Draw draw) {

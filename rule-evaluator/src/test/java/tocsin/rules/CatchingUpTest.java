@@ -308,7 +308,7 @@ class CatchingUpTest {
     pass(65);
     Instant next = group().lastEvaluation().orElseThrow().plus(INTERVAL);
     world
-        .open(new RuleGroupSchema(), world.loop)
+        .open(RuleGroupSchema.MAP, world.loop)
         .put("rules.yml;g", new RuleGroupMark(next, Duration.ZERO, List.of(), List.of()));
     Duration untilThen = Duration.between(world.loop.now(), next);
     world.member.pause(untilThen.plusSeconds(20));

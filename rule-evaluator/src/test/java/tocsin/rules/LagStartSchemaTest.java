@@ -9,7 +9,7 @@ import tocsin.testkit.Draw;
 
 class LagStartSchemaTest extends SchemaProperties<String, LagStart> {
   LagStartSchemaTest() {
-    super(new LagStartSchema(), draw -> new Versioned<>(start(draw), stamp(draw)));
+    super(LagStartSchema.MAP, draw -> new Versioned<>(start(draw), stamp(draw)));
   }
 
   private static LagStart start(Draw draw) {

@@ -13,12 +13,12 @@ import tocsin.testkit.Draw;
 
 class LedgerSchemaTest extends SchemaProperties<LedgerSchema.Key, LedgerEntry> {
   LedgerSchemaTest() {
-    super(new LedgerSchema(), draw -> new Versioned<>(entry(draw), stamp(draw)));
+    super(LedgerSchema.MAP, draw -> new Versioned<>(entry(draw), stamp(draw)));
   }
 
   @Test
   void theFirstOfTwoResolutionsStands() {
-    var schema = new LedgerSchema();
+    var schema = LedgerSchema.MAP;
     Versioned<LedgerEntry> first = resolvedAt(100);
     Versioned<LedgerEntry> second = resolvedAt(200);
 

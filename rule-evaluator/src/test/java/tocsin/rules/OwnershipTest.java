@@ -352,7 +352,7 @@ class OwnershipTest {
 
   @Test
   void mergingAssignmentsIsCommutativeAssociativeAndIdempotent() {
-    var schema = new GroupAssignmentSchema();
+    var schema = GroupAssignmentSchema.MAP;
     var random = new Random(1);
     Supplier<Versioned<GroupAssignment>> any =
         () ->

@@ -223,7 +223,7 @@ class RestorationTest {
   }
 
   private ReplicatedMap<String, RuleGroupMark> marks() {
-    return world.open(new RuleGroupSchema(), world.loop);
+    return world.open(RuleGroupSchema.MAP, world.loop);
   }
 
   @Test

@@ -10,7 +10,7 @@ import tocsin.testkit.Draw;
 
 class RewindStatusSchemaTest extends SchemaProperties<String, RewindStatus> {
   RewindStatusSchemaTest() {
-    super(new RewindStatusSchema(), draw -> new Versioned<>(status(draw), stamp(draw)));
+    super(RewindStatusSchema.MAP, draw -> new Versioned<>(status(draw), stamp(draw)));
   }
 
   private static RewindStatus status(Draw draw) {

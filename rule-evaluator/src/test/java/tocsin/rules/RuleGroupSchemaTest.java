@@ -12,7 +12,7 @@ import tocsin.testkit.Draw;
 
 class RuleGroupSchemaTest extends SchemaProperties<String, RuleGroupMark> {
   RuleGroupSchemaTest() {
-    super(new RuleGroupSchema(), RuleGroupSchemaTest::entry);
+    super(RuleGroupSchema.MAP, RuleGroupSchemaTest::entry);
   }
 
   private static Instant instant(Draw draw) {

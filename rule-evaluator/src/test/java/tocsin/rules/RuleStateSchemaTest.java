@@ -14,7 +14,7 @@ import tocsin.testkit.Draw;
 
 class RuleStateSchemaTest extends SchemaProperties<RuleAlertKey, RuleAlert> {
   RuleStateSchemaTest() {
-    super(new RuleStateSchema(), RuleStateSchemaTest::entry);
+    super(RuleStateSchema.MAP, RuleStateSchemaTest::entry);
   }
 
   private static Instant instant(Draw draw) {

@@ -8,7 +8,7 @@ import tocsin.testkit.Draw;
 
 class RulesVersionSchemaTest extends SchemaProperties<String, RulesVersion> {
   RulesVersionSchemaTest() {
-    super(new RulesVersionSchema(), draw -> new Versioned<>(version(draw), stamp(draw)));
+    super(RulesVersionSchema.MAP, draw -> new Versioned<>(version(draw), stamp(draw)));
   }
 
   private static RulesVersion version(Draw draw) {

@@ -134,9 +134,9 @@ final class World implements Expressions, SampleSink, Replication {
   void changeOwner(boolean now) {
     owner = now;
     if (!now) {
-      open(new GroupAssignmentSchema(), member)
+      open(GroupAssignmentSchema.MAP, member)
           .put("rules.yml;g", new GroupAssignment("b", 100, false, loop.now()));
-      open(new GroupPlaceSchema(), member).put("rules.yml;g", new GroupPlace("b", loop.now()));
+      open(GroupPlaceSchema.MAP, member).put("rules.yml;g", new GroupPlace("b", loop.now()));
     }
     ownersChanged.run();
   }
@@ -156,17 +156,17 @@ final class World implements Expressions, SampleSink, Replication {
 
   /// Replaces part of each rule key in the stored state.
   void renameRules(String part, String other) {
-    ReplicatedMap<RuleAlertKey, RuleAlert> states = open(new RuleStateSchema(), member);
-    ReplicatedMap<String, RuleGroupMark> marks = open(new RuleGroupSchema(), member);
+    ReplicatedMap<RuleAlertKey, RuleAlert> states = open(RuleStateSchema.MAP, member);
+    ReplicatedMap<String, RuleGroupMark> marks = open(RuleGroupSchema.MAP, member);
     maps.clear();
     var ids = new HashMap<Long, Long>();
-    ReplicatedMap<RuleAlertKey, RuleAlert> renamed = open(new RuleStateSchema(), member);
+    ReplicatedMap<RuleAlertKey, RuleAlert> renamed = open(RuleStateSchema.MAP, member);
     states.forEach((key, alert) -> {
       String rule = key.rule().replace(part, other);
       ids.put(id(key.rule()), id(rule));
       renamed.put(new RuleAlertKey(rule, key.alert()), alert);
     });
-    ReplicatedMap<String, RuleGroupMark> marked = open(new RuleGroupSchema(), member);
+    ReplicatedMap<String, RuleGroupMark> marked = open(RuleGroupSchema.MAP, member);
     marks.forEach((group, mark) ->
         marked.put(
             group,

@@ -1,11 +1,8 @@
 package tocsin.late.hidden;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import tocsin.labels.Fingerprint;
 import tocsin.late.hidden.Occurrences.Occurrence;
@@ -15,88 +12,40 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
+import tocsin.replica.MapSchema.Trait;
 
 /// The replicated map `unnotified-incidents`.
-public final class OccurrenceSchema
-    implements MapSchema<Fingerprint, Occurrences>, Codec<Occurrences> {
-  private static final int VERSION = 1;
+public final class OccurrenceSchema {
+  private static final Codec<Occurrences> VALUES =
+      Codec.of(1, OccurrenceSchema::write, OccurrenceSchema::read);
 
-  private final Duration retention;
+  private OccurrenceSchema() {}
 
-  /// A schema that keeps an entry for `retention` after its last change.
-  public OccurrenceSchema(Duration retention) {
-    this.retention = retention;
+  /// Keeps an entry for `retention` after its last change.
+  public static MapSchema<Fingerprint, Occurrences> of(Duration retention) {
+    return MapSchema.of("unnotified-incidents", Sync.BACKGROUND, HoldSchema.MAP.keys(), VALUES)
+        .expiring((_, value) -> value.writtenAt().plus(retention))
+        .joinedBy(Occurrences::merge)
+        .with(Trait.PERISHABLE);
   }
 
-  @Override
-  public String name() {
-    return "unnotified-incidents";
+  private static void write(FieldWriter out, Occurrences value) {
+    out.list(
+        value.sent(),
+        each ->
+            out.instant(each.time().start())
+                .instant(each.time().end())
+                .list(new TreeSet<>(each.unnotified()), out::text));
+    out.list(value.rewound().incidents(), each -> out.instant(each.start()).instant(each.end()));
+    out.instant(value.rewound().through()).instant(value.writtenAt());
   }
 
-  @Override
-  public Codec<Fingerprint> keys() {
-    return new HoldSchema().keys();
-  }
-
-  @Override
-  public Codec<Occurrences> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Versioned<Occurrences> merge(Versioned<Occurrences> a, Versioned<Occurrences> b) {
-    return new Versioned<>(
-        a.value().merge(b.value()), Collections.max(List.of(a.stamp(), b.stamp())));
-  }
-
-  @Override
-  public boolean outlastsAbsence() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(Fingerprint key, Occurrences value) {
-    return value.writtenAt().plus(retention);
-  }
-
-  @Override
-  public byte[] encode(Occurrences value) {
-    FieldWriter out = new FieldWriter(VERSION).number(value.sent().size());
-    for (Occurrence each : value.sent()) {
-      out.instant(each.time().start()).instant(each.time().end());
-      out.number(each.unnotified().size());
-      new TreeSet<>(each.unnotified()).forEach(out::text);
-    }
-    out.number(value.rewound().incidents().size());
-    value.rewound().incidents().forEach(each -> out.instant(each.start()).instant(each.end()));
-    return out.instant(value.rewound().through()).instant(value.writtenAt()).bytes();
-  }
-
-  @Override
-  public Occurrences decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var sent = new ArrayList<Occurrence>();
-    for (int left = in.count(3); left > 0; left--) {
-      var time = new Period(in.instant(), in.instant());
-      var routes = new HashSet<String>();
-      for (int more = in.count(1); more > 0; more--) {
-        routes.add(in.text());
-      }
-      sent.add(new Occurrence(time, routes));
-    }
-    var incidents = new ArrayList<Period>();
-    for (int left = in.count(2); left > 0; left--) {
-      incidents.add(new Period(in.instant(), in.instant()));
-    }
-    var value =
-        new Occurrences(sent, new Occurrences.Rewound(in.instant(), incidents), in.instant());
-    in.end();
-    return value;
+  private static Occurrences read(FieldReader in) {
+    List<Occurrence> sent =
+        in.list(() ->
+            new Occurrence(new Period(in.instant(), in.instant()), Set.copyOf(in.list(in::text))));
+    List<Period> incidents = in.list(() -> new Period(in.instant(), in.instant()));
+    return new Occurrences(sent, new Occurrences.Rewound(in.instant(), incidents), in.instant());
   }
 }

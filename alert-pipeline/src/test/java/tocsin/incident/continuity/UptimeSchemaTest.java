@@ -14,7 +14,7 @@ class UptimeSchemaTest {
     Instant end = Instant.EPOCH.plus(Duration.ofDays(100));
     var period = new UptimeSchema.Period(end, Optional.empty());
 
-    assertThat(new UptimeSchema().expiresAt(Instant.EPOCH, period))
+    assertThat(UptimeSchema.MAP.expiresAt(Instant.EPOCH, period))
         .isEqualTo(end.plus(Duration.ofDays(60)));
   }
 }

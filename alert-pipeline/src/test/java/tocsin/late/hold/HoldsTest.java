@@ -18,7 +18,7 @@ final class HoldsTest {
   void aHoldIsChargedOnceForWhatItKeeps() {
     var loop = new SimLoop();
     MemoryPool memory = MemoryBudget.unlimited().pool(MemoryUse.ALERTS);
-    var map = new HomeReplication("a").open(new HoldSchema(), loop);
+    var map = new HomeReplication("a").open(HoldSchema.MAP, loop);
     var holds = new Holds(map, loop::now, _ -> true, memory);
     Instant now = loop.now();
     var ended = new Alert(Labels.of("alertname", "A"), Labels.EMPTY, now, now, now, "", false);

@@ -5,8 +5,14 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.TextPool;
@@ -160,12 +166,52 @@ public final class FieldReader {
 
   /// A string map.
   public Map<String, String> texts() {
-    int count = count(2);
-    Map<String, String> values = HashMap.newHashMap(count);
-    for (int i = 0; i < count; i++) {
-      values.put(text(), text());
+    return map(this::text, this::text);
+  }
+
+  public Fingerprint fingerprint() {
+    return new Fingerprint(fixed());
+  }
+
+  public Set<Fingerprint> fingerprints() {
+    return Set.copyOf(list(this::fingerprint));
+  }
+
+  /// A count, and as many elements.
+  public <T> List<T> list(Supplier<T> element) {
+    var elements = new ArrayList<T>();
+    for (int left = count(1); left > 0; left--) {
+      elements.add(element.get());
     }
-    return Map.copyOf(values);
+    return List.copyOf(elements);
+  }
+
+  /// A count, and as many keys, each with its value.
+  public <K, V> Map<K, V> map(Supplier<K> key, Supplier<V> value) {
+    var entries = new HashMap<K, V>();
+    for (int left = count(2); left > 0; left--) {
+      entries.put(key.get(), value.get());
+    }
+    return Map.copyOf(entries);
+  }
+
+  /// A flag, and a value if it is set.
+  public <T> Optional<T> optional(Supplier<T> value) {
+    return flag() ? Optional.of(value.get()) : Optional.empty();
+  }
+
+  /// The choice whose place in a list is the next number.
+  public <T> T oneOf(List<T> choices) {
+    long place = number();
+    if (place < 0 || place >= choices.size()) {
+      throw new IllegalArgumentException("expected one of " + choices + ", got number " + place);
+    }
+    return choices.get((int) place);
+  }
+
+  /// Ignores the bytes that are left.
+  public void skipRest() {
+    next = bytes.length;
   }
 
   /// Whether any bytes are left.

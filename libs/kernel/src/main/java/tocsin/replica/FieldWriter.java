@@ -3,9 +3,13 @@ package tocsin.replica;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 
 /// Encodes a replicated value: a version byte, then varints and length-prefixed strings.
@@ -121,8 +125,37 @@ public final class FieldWriter {
 
   /// A string map, sorted so that equal maps give equal bytes.
   public FieldWriter texts(Map<String, String> values) {
-    number(values.size());
-    new TreeMap<>(values).forEach((name, value) -> text(name).text(value));
+    return map(values, (name, value) -> text(name).text(value));
+  }
+
+  /// Eight bytes.
+  public FieldWriter fingerprint(Fingerprint value) {
+    return fixed(value.bits());
+  }
+
+  /// A count, and the fingerprints in order.
+  public FieldWriter fingerprints(Collection<Fingerprint> values) {
+    return list(values.stream().sorted().toList(), this::fingerprint);
+  }
+
+  /// A count, and what `fields` writes for each element.
+  public <T> FieldWriter list(Collection<T> elements, Consumer<T> fields) {
+    number(elements.size());
+    elements.forEach(fields);
+    return this;
+  }
+
+  /// The same for the entries of a map, in the order of their keys.
+  public <K extends Comparable<K>, V> FieldWriter map(Map<K, V> entries, BiConsumer<K, V> fields) {
+    number(entries.size());
+    new TreeMap<>(entries).forEach(fields);
+    return this;
+  }
+
+  /// A flag, and what `fields` writes for the value if there is one.
+  public <T> FieldWriter optional(Optional<T> value, Consumer<T> fields) {
+    flag(value.isPresent());
+    value.ifPresent(fields);
     return this;
   }
 

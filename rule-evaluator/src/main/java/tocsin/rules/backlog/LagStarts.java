@@ -43,7 +43,7 @@ final class LagStarts {
   LagStarts(Replication replication, EventLoop loop) {
     this.loop = loop;
     this.started = loop.now();
-    this.map = replication.open(new LagStartSchema(), loop);
+    this.map = replication.open(LagStartSchema.MAP, loop);
     map.forEach((series, start) -> replicated(series, start.since()));
     map.watch((series, _, after) -> replicated(series, after.flatMap(LagStart::since)));
   }

@@ -63,11 +63,11 @@ public record RuleContext(
     EventLoop loop = dependencies.loop();
     Replication replication = dependencies.replication();
     var memory = new RuleMemory(budget);
-    var stateMap = replication.open(new RuleStateSchema(), loop);
-    var timelineMap = replication.open(new AlertTimelineSchema(), loop);
+    var stateMap = replication.open(RuleStateSchema.MAP, loop);
+    var timelineMap = replication.open(AlertTimelineSchema.MAP, loop);
     memory.track(stateMap);
     memory.trackTimelines(timelineMap);
-    var ledgerMap = replication.open(new LedgerSchema(), loop);
+    var ledgerMap = replication.open(LedgerSchema.MAP, loop);
     memory.trackLedger(ledgerMap);
     var ledger = new SentIncidents(ledgerMap);
     var states = new RuleStates(stateMap, loop);
@@ -89,9 +89,9 @@ public record RuleContext(
         new RivalChanges(
             dependencies.ownership().self(), loop::now, stateMap, timelineMap, ledgerMap),
         new GroupProgress(
-            replication.open(new RuleGroupSchema(), loop),
-            replication.open(new GroupCheckpointSchema(), loop),
-            replication.open(new RulesVersionSchema(), loop),
+            replication.open(RuleGroupSchema.MAP, loop),
+            replication.open(GroupCheckpointSchema.MAP, loop),
+            replication.open(RulesVersionSchema.MAP, loop),
             loop::now),
         new Permits(config),
         new TeamQueries(loop, RuleTiming.DEFAULT.reportedWait()),

@@ -7,17 +7,14 @@ import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
 import tocsin.rules.RuleAlertKey;
 import tocsin.rules.RuleStateSchema;
 
 /// The replicated map `rule-ledger`. A closed entry wins against an open one, and otherwise the
 /// last write does. If both sides of a partition have resolved an entry, the first resolution wins:
 /// it has ended the incident for the receivers, so the second covers no later one.
-public final class LedgerSchema
-    implements MapSchema<LedgerSchema.Key, LedgerEntry>, Codec<LedgerEntry> {
-  private static final int VERSION = 1;
-
+public final class LedgerSchema {
   /// An open entry is written again when it is this old, long before it expires.
   public static final Duration RENEWAL = Duration.ofDays(1);
 
@@ -32,50 +29,35 @@ public final class LedgerSchema
               entry -> entry.wasResolved() ? entry.updatedAt() : Instant.MAX,
               Comparator.reverseOrder());
 
+  private static final Codec<Key> KEYS =
+      Codec.of(
+          1,
+          (out, key) -> out.block(RuleStateSchema.MAP.keys().encode(key.alert())).instant(key.id()),
+          in -> new Key(RuleStateSchema.MAP.keys().decode(in.block()), in.instant()));
+
+  private static final Codec<LedgerEntry> VALUES =
+      Codec.of(
+          1,
+          LedgerSchema::write,
+          in ->
+              new LedgerEntry(
+                  in.instant(), in.instant(), in.instant(), in.flag(), status(in), in.instant()));
+
+  public static final MapSchema<Key, LedgerEntry> MAP =
+      MapSchema.of("rule-ledger", Sync.BACKGROUND, KEYS, VALUES)
+          .expiring((_, value) ->
+              value.updatedAt().plus(value.isOpen() ? OPEN_RETENTION : CLOSED_RETENTION))
+          .greatestBy(PRECEDENCE);
+
   public record Key(RuleAlertKey alert, Instant id) {}
 
-  @Override
-  public String name() {
-    return "rule-ledger";
-  }
+  private LedgerSchema() {}
 
-  @Override
-  public Codec<Key> keys() {
-    return new Keys();
-  }
-
-  @Override
-  public Codec<LedgerEntry> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Versioned<LedgerEntry> merge(Versioned<LedgerEntry> a, Versioned<LedgerEntry> b) {
-    int order = PRECEDENCE.compare(a.value(), b.value());
-    if (order == 0) {
-      return MapSchema.super.merge(a, b);
-    }
-    return order > 0 ? a : b;
-  }
-
-  @Override
-  public Instant expiresAt(Key key, LedgerEntry value) {
-    return value.updatedAt().plus(value.isOpen() ? OPEN_RETENTION : CLOSED_RETENTION);
-  }
-
-  @Override
-  public byte[] encode(LedgerEntry value) {
-    FieldWriter out =
-        new FieldWriter(VERSION)
-            .instant(value.id())
-            .instant(value.start())
-            .instant(value.openedAt())
-            .flag(value.fromBacklog());
+  private static void write(FieldWriter out, LedgerEntry value) {
+    out.instant(value.id())
+        .instant(value.start())
+        .instant(value.openedAt())
+        .flag(value.fromBacklog());
     switch (value.status()) {
       case LedgerEntry.Open() -> out.number(0);
       case LedgerEntry.Held(Instant end, Instant until) ->
@@ -83,17 +65,7 @@ public final class LedgerSchema
       case LedgerEntry.Closed(Instant end, boolean withdrawn) ->
           out.number(2).instant(end).flag(withdrawn);
     }
-    return out.instant(value.updatedAt()).bytes();
-  }
-
-  @Override
-  public LedgerEntry decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var value =
-        new LedgerEntry(
-            in.instant(), in.instant(), in.instant(), in.flag(), status(in), in.instant());
-    in.end();
-    return value;
+    out.instant(value.updatedAt());
   }
 
   private static LedgerEntry.Status status(FieldReader in) {
@@ -104,22 +76,5 @@ public final class LedgerSchema
       case 2 -> new LedgerEntry.Closed(in.instant(), in.flag());
       default -> throw new IllegalArgumentException("unknown ledger status " + kind);
     };
-  }
-
-  private static final class Keys implements Codec<Key> {
-    private final Codec<RuleAlertKey> alerts = new RuleStateSchema().keys();
-
-    @Override
-    public byte[] encode(Key key) {
-      return new FieldWriter(VERSION).block(alerts.encode(key.alert())).instant(key.id()).bytes();
-    }
-
-    @Override
-    public Key decode(byte[] bytes) {
-      var in = new FieldReader(bytes, VERSION);
-      var key = new Key(alerts.decode(in.block()), in.instant());
-      in.end();
-      return key;
-    }
   }
 }

@@ -1,60 +1,27 @@
 package tocsin.rules.replicated;
 
 import java.time.Duration;
-import java.time.Instant;
-import java.util.Optional;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 import tocsin.replica.Replication;
 
 /// The replicated map `rule-rewinds`. Each member writes its own entries, and the last write wins.
-public final class RewindStatusSchema
-    implements MapSchema<String, RewindStatus>, Codec<RewindStatus> {
-  private static final int VERSION = 1;
+public final class RewindStatusSchema {
+  private static final Codec<RewindStatus> VALUES =
+      Codec.of(
+          1,
+          (out, value) ->
+              out.optional(value.pending(), out::instant)
+                  .number(value.settle().toMillis())
+                  .instant(value.updatedAt()),
+          in ->
+              new RewindStatus(
+                  in.optional(in::instant), Duration.ofMillis(in.number()), in.instant()));
 
-  @Override
-  public String name() {
-    return "rule-rewinds";
-  }
+  public static final MapSchema<String, RewindStatus> MAP =
+      MapSchema.of("rule-rewinds", Sync.BACKGROUND, Codec.TEXT, VALUES)
+          .expiring((_, value) -> value.updatedAt().plus(Replication.LONGEST_ABSENCE));
 
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<RewindStatus> values() {
-    return this;
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(String key, RewindStatus value) {
-    return value.updatedAt().plus(Replication.LONGEST_ABSENCE);
-  }
-
-  @Override
-  public byte[] encode(RewindStatus value) {
-    var out = new FieldWriter(VERSION).flag(value.pending().isPresent());
-    value.pending().ifPresent(out::instant);
-    return out.number(value.settle().toMillis()).instant(value.updatedAt()).bytes();
-  }
-
-  @Override
-  public RewindStatus decode(byte[] bytes) {
-    var in = new FieldReader(bytes, VERSION);
-    var value =
-        new RewindStatus(
-            in.flag() ? Optional.of(in.instant()) : Optional.empty(),
-            Duration.ofMillis(in.number()),
-            in.instant());
-    in.end();
-    return value;
-  }
+  private RewindStatusSchema() {}
 }

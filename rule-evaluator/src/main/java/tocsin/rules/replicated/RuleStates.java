@@ -107,7 +107,7 @@ public final class RuleStates {
   /// Whether a tombstone that is newer than the alert would still exist.
   public boolean isWithinTombstoneRetention(RuleAlert alert) {
     RuleAlert tombstone = RuleAlerts.evaluated(alert, Optional.empty(), alert.evaluatedAt());
-    return new RuleStateSchema()
+    return RuleStateSchema.MAP
         .expiresAt(new RuleAlertKey("", alert.labels().fingerprint()), tombstone)
         .isAfter(loop.now());
   }

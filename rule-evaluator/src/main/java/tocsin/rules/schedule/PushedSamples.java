@@ -69,7 +69,7 @@ final class PushedSamples implements LateSamples {
     this.loop = context.loop();
     this.timing = context.timing().rewinding();
     this.cluster = dependencies.ownership();
-    this.statuses = dependencies.replication().open(new RewindStatusSchema(), loop);
+    this.statuses = dependencies.replication().open(RewindStatusSchema.MAP, loop);
     Supplier<Duration> maxSettle = () -> context.settings().operation().maxSettle();
     this.settle = new Settle(loop, context.timing().settling(), maxSettle);
     settle.register(context.metrics().registry());

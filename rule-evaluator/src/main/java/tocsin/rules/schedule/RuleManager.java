@@ -74,12 +74,12 @@ public final class RuleManager {
     Replication replication = dependencies.replication();
     var assignments =
         new GroupAssignments(
-            replication.open(new GroupAssignmentSchema(), loop),
-            replication.open(new GroupPlaceSchema(), loop));
+            replication.open(GroupAssignmentSchema.MAP, loop),
+            replication.open(GroupPlaceSchema.MAP, loop));
     this.context = context;
     this.members =
         new RuleMembers(
-            replication.open(new MemberStatusSchema(), loop),
+            replication.open(MemberStatusSchema.MAP, loop),
             dependencies.ownership(),
             coverage,
             loop::now);

@@ -21,16 +21,16 @@ public final class RuleMaps {
   /// Their schemas, for reading stored entries without starting a [RuleManager].
   public static List<MapSchema<?, ?>> schemas() {
     return List.of(
-        new RuleStateSchema(),
-        new RuleGroupSchema(),
-        new GroupPlaceSchema(),
-        new MemberStatusSchema(),
-        new GroupAssignmentSchema(),
-        new GroupCheckpointSchema(),
-        new AlertTimelineSchema(),
-        new LedgerSchema(),
-        new RewindStatusSchema(),
-        new LagStartSchema(),
-        new RulesVersionSchema());
+        RuleStateSchema.MAP,
+        RuleGroupSchema.MAP,
+        GroupPlaceSchema.MAP,
+        MemberStatusSchema.MAP,
+        GroupAssignmentSchema.MAP,
+        GroupCheckpointSchema.MAP,
+        AlertTimelineSchema.MAP,
+        LedgerSchema.MAP,
+        RewindStatusSchema.MAP,
+        LagStartSchema.MAP,
+        RulesVersionSchema.MAP);
   }
 }

@@ -41,9 +41,9 @@ final class RivalChangesTest {
 
     Member(String name) {
       Replication replication = network.start(name);
-      states = replication.open(new RuleStateSchema(), loop);
-      timelines = replication.open(new AlertTimelineSchema(), loop);
-      ledger = replication.open(new LedgerSchema(), loop);
+      states = replication.open(RuleStateSchema.MAP, loop);
+      timelines = replication.open(AlertTimelineSchema.MAP, loop);
+      ledger = replication.open(LedgerSchema.MAP, loop);
       rivals = new RivalChanges(name, loop::now, states, timelines, ledger);
       rivals.follow(_ -> name.equals("a"));
     }

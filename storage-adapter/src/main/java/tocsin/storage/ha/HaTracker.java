@@ -109,7 +109,7 @@ public final class HaTracker {
     defaults = settings.defaultLabels();
     targets = new ReplicaTargets(settings.failoverTimeout(), loop::monotonicNanos, registry);
     exchange = new TargetExchange(targets, peers.channel(), loop, settings.failoverTimeout());
-    ReplicatedMap<String, Election> shared = replication.open(new ElectionSchema(), loop);
+    ReplicatedMap<String, Election> shared = replication.open(ElectionSchema.MAP, loop);
     elections = new Elections(settings.failoverTimeout(), shared, loop, registry);
     hosts = new Elections(HOSTS_TIMEOUT, shared, loop, new PrometheusRegistry());
     directory = new SenderDirectory(loop::monotonicNanos, registry);

@@ -154,7 +154,7 @@ final class HaSampleLossTest {
     var _ =
         network
             .start("old")
-            .open(new ElectionSchema(), loop)
+            .open(ElectionSchema.MAP, loop)
             .put("{cluster=\"eu\"}", new Election(1, "prometheus-k8s-shard-1-0", now));
     pass(1);
     assertThat(dropped()).containsOnlyKeys("{cluster=\"eu\"}");

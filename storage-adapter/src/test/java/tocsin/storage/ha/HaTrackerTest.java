@@ -153,7 +153,7 @@ final class HaTrackerTest {
         300,
         several(3, draw -> election(draw.random())),
         entries -> {
-          var schema = new ElectionSchema();
+          var schema = ElectionSchema.MAP;
           var x = entries.get(0);
           var y = entries.get(1);
           var z = entries.get(2);

@@ -27,7 +27,7 @@ final class MeshMember {
     this.loop = new Skewed(time, skew);
     this.mesh =
         new Mesh(network.plug(name, loop), disk, MeshTiming.defaults(), new PrometheusRegistry());
-    this.map = mesh.open(new Register(), loop);
+    this.map = mesh.open(Register.MAP, loop);
   }
 
   /// Recovers a map from these logs, and returns its size.
@@ -36,7 +36,7 @@ final class MeshMember {
     var mesh =
         new Mesh(
             network.plug("alone", loop), logs, MeshTiming.defaults(), new PrometheusRegistry());
-    return mesh.open(new Register(), loop).size();
+    return mesh.open(Register.MAP, loop).size();
   }
 
   String name() {

@@ -28,9 +28,9 @@ final class HeardTest {
   @Test
   void aWriteIsReplicatedOnceTheLastPeerHasIt() {
     Mesh leaving = member("a");
-    ReplicatedMap<String, Register.Value> map = leaving.open(new Register(), loop);
-    member("b").open(new Register(), loop);
-    member("c").open(new Register(), loop);
+    ReplicatedMap<String, Register.Value> map = leaving.open(Register.MAP, loop);
+    member("b").open(Register.MAP, loop);
+    member("c").open(Register.MAP, loop);
     loop.advance(Duration.ofSeconds(10));
     assertThat(leaving.isHeard(loop)).isTrue();
     network.cut("a", "c");

@@ -42,7 +42,7 @@ final class IdleMeshTest {
               new SimDisk(time, random.split()),
               MeshTiming.defaults(),
               new PrometheusRegistry());
-      var _ = mesh.open(new Register(), new Counting()).put(name, new Register.Value(1, name));
+      var _ = mesh.open(Register.MAP, new Counting()).put(name, new Register.Value(1, name));
     }
     assertThat(timersOfAMemberInASecond()).isBetween(1.0, 1.1);
   }
@@ -59,7 +59,9 @@ final class IdleMeshTest {
                         new SimDisk(time, random.split()),
                         MeshTiming.defaults(),
                         new PrometheusRegistry())
-                    .open(new OfAFeature(new Register().keys()), time))
+                    .open(
+                        MapSchema.of("feature", MapSchema.Sync.BACKGROUND, Codec.TEXT, Codec.TEXT),
+                        time))
             .toList();
     time.advance(Duration.ofSeconds(10));
     long before = network.bytes();
@@ -74,28 +76,6 @@ final class IdleMeshTest {
     assertThat(maps.getFirst().get("key")).isEmpty();
     time.advance(Duration.ofSeconds(5));
     assertThat(maps.getFirst().get("key")).hasValue("value");
-  }
-
-  private record OfAFeature(Codec<String> keys) implements MapSchema<String, String> {
-    @Override
-    public String name() {
-      return "feature";
-    }
-
-    @Override
-    public Codec<String> values() {
-      return keys;
-    }
-
-    @Override
-    public Instant expiresAt(String key, String value) {
-      return Instant.MAX;
-    }
-
-    @Override
-    public boolean isAwaited() {
-      return false;
-    }
   }
 
   @Test

@@ -22,7 +22,7 @@ final class PeerAdmissionTest {
             new SimDisk(loop, random.split()),
             MeshTiming.defaults(),
             new PrometheusRegistry())
-        .open(new Register(), loop);
+        .open(Register.MAP, loop);
   }
 
   @Test

@@ -46,7 +46,7 @@ final class RefusedWriteTest {
           new Mesh(network.plug(name, own), logs, MeshTiming.defaults(), new PrometheusRegistry());
       silences =
           new Silences(
-              mesh.open(new SilenceSchema(DAY), own),
+              mesh.open(SilenceSchema.of(DAY), own),
               own,
               () -> "id" + ++ids,
               new SilenceLimits(limit, 0, DAY),
@@ -180,6 +180,6 @@ final class RefusedWriteTest {
             disk,
             MeshTiming.defaults(),
             new PrometheusRegistry());
-    return mesh.open(new SilenceSchema(DAY), alone).get("id1").stream().toList();
+    return mesh.open(SilenceSchema.of(DAY), alone).get("id1").stream().toList();
   }
 }

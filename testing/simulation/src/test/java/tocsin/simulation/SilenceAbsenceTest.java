@@ -43,7 +43,7 @@ final class SilenceAbsenceTest {
       var mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
       silences =
           new Silences(
-              mesh.open(new SilenceSchema(RETENTION), own),
+              mesh.open(SilenceSchema.of(RETENTION), own),
               own,
               () -> "the silence" + (++ids == 1 ? "" : ids),
               new SilenceLimits(0, 0, RETENTION),

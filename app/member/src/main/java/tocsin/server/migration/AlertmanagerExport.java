@@ -69,7 +69,7 @@ public final class AlertmanagerExport {
 
   private static List<Silence> silences(StoredMaps maps, Instant endedAfter) throws IOException {
     var byId = new TreeMap<String, Silence>();
-    maps.read(new SilenceSchema(Duration.ZERO), byId::put);
+    maps.read(SilenceSchema.of(Duration.ZERO), byId::put);
     return byId.values().stream().filter(each -> each.endsAt().isAfter(endedAfter)).toList();
   }
 
@@ -77,24 +77,24 @@ public final class AlertmanagerExport {
   private static Map<LogKey, ImportedEntry> notifications(StoredMaps maps, Instant now)
       throws IOException {
     var own = new HashMap<LogKey, LogEntry>();
-    maps.read(new LogSchema(), (key, entry) -> own.put(key, entry.together()));
+    maps.read(LogSchema.MAP, (key, entry) -> own.put(key, entry.together()));
     var imported = new HashMap<LogKey, ImportedEntry>();
-    maps.read(new ImportedLogSchema(), imported::put);
+    maps.read(ImportedLogSchema.MAP, imported::put);
     var hashes = new HashMap<Fingerprint, Long>();
     maps.read(
-        new AlertSchema(Duration.ZERO),
+        AlertSchema.of(Duration.ZERO),
         (_, alert) -> hashes.put(alert.fingerprint(), ImportedEntry.hash(alert.labels())));
     return new ExportedLog(hashes).entries(own, imported, now);
   }
 
   private static void warnOfWhatStaysBehind(StoredMaps maps) throws IOException {
     maps.warnOf(
-        new OutboxSchema(),
+        OutboxSchema.MAP,
         OutboxEntry::isOpen,
         "Undelivered notifications: %d. Alertmanager will send only those whose alerts it"
             + " receives again");
     maps.warnOf(
-        new RecurringSchema(),
+        RecurringSchema.MAP,
         entry -> entry.status() != RecurringEntry.Status.DELETED,
         "Recurring silences: %d. Only their current and next windows are exported");
   }

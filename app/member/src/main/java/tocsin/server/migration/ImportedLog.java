@@ -30,7 +30,7 @@ public final class ImportedLog implements InheritedLog {
   private final EventLoop loop;
 
   public ImportedLog(Replication replication, EventLoop loop) {
-    this.map = replication.open(new ImportedLogSchema(), loop);
+    this.map = replication.open(ImportedLogSchema.MAP, loop);
     this.loop = loop;
   }
 

@@ -1,79 +1,36 @@
 package tocsin.server.migration;
 
-import java.time.Instant;
-import java.util.List;
+import java.util.Comparator;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.TreeSet;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.replica.Codec;
-import tocsin.replica.FieldReader;
-import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
 
 /// The replicated map `imported-nflog`. The later notification wins, whichever member imports last.
-public final class ImportedLogSchema implements MapSchema<LogKey, ImportedEntry> {
-  private static final int VERSION = 1;
+public final class ImportedLogSchema {
+  private static final Codec<ImportedEntry> VALUES =
+      Codec.of(
+          1,
+          (out, entry) -> {
+            out.instant(entry.at()).list(new TreeSet<>(entry.firing()), out::fixed);
+            out.list(new TreeSet<>(entry.resolved()), out::fixed);
+            out.texts(entry.receiverData()).instant(entry.expiresAt());
+          },
+          in ->
+              new ImportedEntry(
+                  in.instant(),
+                  Set.copyOf(in.list(in::fixed)),
+                  Set.copyOf(in.list(in::fixed)),
+                  in.texts(),
+                  in.instant()));
 
-  @Override
-  public String name() {
-    return "imported-nflog";
-  }
+  public static final MapSchema<LogKey, ImportedEntry> MAP =
+      MapSchema.of("imported-nflog", Sync.BACKGROUND, LogSchema.KEYS, VALUES)
+          .expiring((_, entry) -> entry.expiresAt())
+          .greatestBy(Comparator.comparing(ImportedEntry::at));
 
-  @Override
-  public Codec<LogKey> keys() {
-    return new LogSchema().keys();
-  }
-
-  @Override
-  public Codec<ImportedEntry> values() {
-    return new Values();
-  }
-
-  @Override
-  public Versioned<ImportedEntry> merge(Versioned<ImportedEntry> a, Versioned<ImportedEntry> b) {
-    int order = a.value().at().compareTo(b.value().at());
-    if (order == 0) {
-      return MapSchema.super.merge(a, b);
-    }
-    return order > 0 ? a : b;
-  }
-
-  @Override
-  public Instant expiresAt(LogKey key, ImportedEntry entry) {
-    return entry.expiresAt();
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  private static final class Values implements Codec<ImportedEntry> {
-    @Override
-    public byte[] encode(ImportedEntry entry) {
-      FieldWriter out = new FieldWriter(VERSION).instant(entry.at());
-      for (Set<Long> hashes : List.of(entry.firing(), entry.resolved())) {
-        out.number(hashes.size());
-        hashes.stream().sorted().forEach(out::fixed);
-      }
-      return out.texts(entry.receiverData()).instant(entry.expiresAt()).bytes();
-    }
-
-    @Override
-    public ImportedEntry decode(byte[] bytes) {
-      var in = new FieldReader(bytes, VERSION);
-      var entry = new ImportedEntry(in.instant(), hashes(in), hashes(in), in.texts(), in.instant());
-      in.end();
-      return entry;
-    }
-
-    private static Set<Long> hashes(FieldReader in) {
-      return Stream.generate(in::fixed)
-          .limit(in.count(Long.BYTES))
-          .collect(Collectors.toUnmodifiableSet());
-    }
-  }
+  private ImportedLogSchema() {}
 }

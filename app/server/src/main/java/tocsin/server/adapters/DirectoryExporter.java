@@ -41,7 +41,7 @@ public final class DirectoryExporter implements Exporter {
 
   @Override
   public List<Alert> openEvents(Path data) throws IOException {
-    var schema = new AlertSchema(Duration.ZERO);
+    var schema = AlertSchema.of(Duration.ZERO);
     Path log = data.resolve("state").resolve(schema.name());
     var newest = new TreeMap<Labels, Alert>();
     if (Files.exists(log)) {
@@ -62,14 +62,14 @@ public final class DirectoryExporter implements Exporter {
   /// Names the documents of the configuration API, which exist in no file. They may hold secrets,
   /// so their content is not shown.
   private static List<String> uploadedConfiguration(Path data) {
-    Path log = data.resolve("state").resolve(HistorySchema.NAME);
+    Path log = data.resolve("state").resolve(HistorySchema.MAP.name());
     var documents = new TreeSet<DocumentKey>();
     try {
       if (Files.exists(log)) {
         var _ =
             Mesh.read(
                 log,
-                new HistorySchema(),
+                HistorySchema.MAP,
                 (key, history) -> history.content().ifPresent(_ -> documents.add(key)));
       }
     } catch (IOException | IllegalArgumentException e) {

@@ -44,7 +44,7 @@ final class DiskLogs implements MapLogs {
 
   @Override
   public RecordLog open(String map) throws IOException {
-    if (map.equals(HistorySchema.NAME)) {
+    if (map.equals(HistorySchema.MAP.name())) {
       PrivateFiles.restrict(folder.resolve(map));
     }
     var log = DurableLog.open(folder.resolve(map), disk);

@@ -101,7 +101,7 @@ final class KnownMembersFile implements AutoCloseable {
   /// The peers in data that has no list, as after an upgrade or a restore. A member that does not
   /// name them in `--cluster.peer` would otherwise shut them out.
   private static List<Member> formerPeers(Path directory, String self, Instant now) {
-    var schema = new SenderStatusSchema();
+    var schema = SenderStatusSchema.MAP;
     Path log = directory.resolve("state").resolve(schema.name());
     var peers = new ArrayList<Member>();
     try {

@@ -39,7 +39,7 @@ public final class ReplicatedSessions implements EndedSessions {
   public ReplicatedSessions(MeshPart mesh, LoopThread loop) {
     this.mesh = mesh;
     this.loop = loop;
-    map = mesh.replication().open(new EndedSessionSchema(), loop);
+    map = mesh.replication().open(EndedSessionSchema.MAP, loop);
     map.forEach((session, _) -> ended.add(session));
     map.watch((session, _, after) -> {
       if (after.isPresent()) {
@@ -65,7 +65,7 @@ public final class ReplicatedSessions implements EndedSessions {
   private boolean isInSync() {
     List<MeshView.Peer> peers =
         mesh.inDetail().maps().stream()
-            .filter(each -> each.name().equals(EndedSessionSchema.NAME))
+            .filter(each -> each.name().equals(EndedSessionSchema.MAP.name()))
             .flatMap(each -> each.peers().stream())
             .toList();
     return peers.isEmpty() ? mesh.isSettled() : peers.stream().anyMatch(MeshView.Peer::inSync);

@@ -68,7 +68,7 @@ class AlertmanagerImportTest {
 
   private static Silences store(Replication replication, EventLoop loop) {
     return new Silences(
-        replication.open(new SilenceSchema(Duration.ofDays(5)), loop),
+        replication.open(SilenceSchema.of(Duration.ofDays(5)), loop),
         loop,
         () -> "new",
         new SilenceLimits(0, 0, Duration.ofDays(5)),
@@ -146,7 +146,7 @@ class AlertmanagerImportTest {
 
   @Test
   void logEntriesMergeInAnyOrder() {
-    var schema = new ImportedLogSchema();
+    var schema = ImportedLogSchema.MAP;
     var random = new Random(1);
     for (int i = 0; i < 1_000; i++) {
       Versioned<ImportedEntry> a = entry(random);

@@ -118,7 +118,7 @@ final class NewerFormatTest {
     append(SILENCES, logRecord(NEWER));
     try (var disk = new DiskThread("disk")) {
       assertThatThrownBy(
-              () -> StoredMap.read(data, new SilenceSchema(Duration.ZERO), disk, new SimLoop()))
+              () -> StoredMap.read(data, SilenceSchema.of(Duration.ZERO), disk, new SimLoop()))
           .hasMessageContaining("silences: version 99 is newer");
     }
   }

@@ -181,14 +181,14 @@ final class ReleasedAdditionsTest {
 
     @Test
     void elections() {
-      assertThat(open(new ElectionSchema()))
+      assertThat(open(ElectionSchema.MAP))
           .containsOnly(entry("{cluster=\"eu\"}", new Election(2, "b", at("20:30:28.616726524"))));
     }
 
     @Test
     void importedNotificationLog() {
       Instant sent = at("20:27:53.399031912");
-      assertThat(open(new ImportedLogSchema()))
+      assertThat(open(ImportedLogSchema.MAP))
           .containsOnly(
               entry(
                   new LogKey("{}:{alertname=\"Imported\"}", "pager", "webhook", 0),
@@ -208,7 +208,7 @@ final class ReleasedAdditionsTest {
     void shadowObservations() {
       String copied = "{alertname=\"Copied\", n=\"1\"}";
       String shadowed = "{alertname=\"Shadowed\", site=\"Zürich\"}";
-      assertThat(open(new ObservationSchema()))
+      assertThat(open(ObservationSchema.MAP))
           .containsOnly(
               entry(
                   "b48a3332-ca77-4996-be05-7ce6066fbd0d",
@@ -256,7 +256,7 @@ final class ReleasedAdditionsTest {
       var concurrent =
           new Notebook(
               "Concurrent", "1h", "", "", "", "", List.of(new Cell(CellKind.TEXT, "other")));
-      assertThat(open(new NotebookSchema()))
+      assertThat(open(NotebookSchema.MAP))
           .containsOnly(
               entry(
                   "00000000-0000-0000-0000-000000000001",
@@ -298,7 +298,7 @@ final class ReleasedAdditionsTest {
               ScheduleSyntax.parse("[{months: [february], days_of_month: ['29']}]"),
               "tocsin.yml",
               "patching");
-      assertThat(open(new RecurringSchema()))
+      assertThat(open(RecurringSchema.MAP))
           .containsOnly(
               entry(
                   "nightly",
@@ -318,7 +318,7 @@ final class ReleasedAdditionsTest {
     void importedSilenceAndOccurrences() {
       Instant imported = at("20:27:53.255735733");
       Instant deleted = at("20:28:02.305569839");
-      assertThat(open(new SilenceSchema(RETENTION)).values())
+      assertThat(open(SilenceSchema.of(RETENTION)).values())
           .contains(
               new Silence(
                   "e1f40c43-c0a1-4f34-82de-393fc8cfae99",
@@ -356,7 +356,7 @@ final class ReleasedAdditionsTest {
 
     @Test
     void postedUtcOffset() {
-      assertThat(open(new AlertSchema(RETENTION)).values())
+      assertThat(open(AlertSchema.of(RETENTION)).values())
           .extracting(Alert::labels, Alert::startsAt, Alert::offsets)
           .contains(
               tuple(

@@ -85,7 +85,7 @@ final class ReleasedBacklogTest {
 
   private LedgerEntry ledgerEntry(String alert) throws IOException {
     List<LedgerEntry> entries =
-        fixture.entries(new LedgerSchema()).entrySet().stream()
+        fixture.entries(LedgerSchema.MAP).entrySet().stream()
             .filter(each -> each.getKey().alert().alert().toString().equals(fingerprint(alert)))
             .map(Map.Entry::getValue)
             .toList();
@@ -125,7 +125,7 @@ final class ReleasedBacklogTest {
     var incidents = new ArrayList<String>();
     for (byte[] value : StoredMap.bytes(fixture.data(), "missed-incidents").values()) {
       var fields = new FieldReader(value, 1);
-      Alert alert = new AlertSchema(Duration.ZERO).values().decode(fields.block());
+      Alert alert = AlertSchema.of(Duration.ZERO).values().decode(fields.block());
       incidents.add(
           alert.name()
               + " "

@@ -113,7 +113,7 @@ final class ReleasedConfigurationTest {
     var versions = new ArrayList<List<String>>();
     Mesh.read(
         DataFixture.extract(source, folder).data().resolve("state/configs"),
-        new HistorySchema(),
+        HistorySchema.MAP,
         (key, history) -> {
           if (key.group().equals("deleted")) {
             versions.add(
@@ -131,7 +131,7 @@ final class ReleasedConfigurationTest {
     var entries = new ArrayList<ComparisonEntry>();
     Mesh.read(
         DataFixture.extract(source, folder).data().resolve("state/shadow-rules"),
-        new ComparisonSchema(),
+        ComparisonSchema.MAP,
         (_, entry) -> entries.add(entry));
     assertThat(entries)
         .hasAtLeastOneElementOfType(ComparisonEntry.Round.class)

@@ -211,7 +211,7 @@ final class ReleasedDataTest {
 
   private void assertAlertMaps() {
     Instant end = origin.plus(Duration.ofDays(1));
-    var alerts = open(new AlertSchema(RETENTION)).values();
+    var alerts = open(AlertSchema.of(RETENTION)).values();
     assertThat(alerts)
         .extracting(Alert::labels)
         .containsExactlyInAnyOrderElementsOf(
@@ -221,7 +221,7 @@ final class ReleasedDataTest {
     assertThat(alerts)
         .extracting(Alert::labels, Alert::annotations, Alert::startsAt, Alert::endsAt)
         .contains(tuple(DISK_FULL, Labels.of("summary", "posted"), origin, end));
-    var silences = open(new SilenceSchema(RETENTION)).values();
+    var silences = open(SilenceSchema.of(RETENTION)).values();
     assertThat(silences)
         .extracting(Silence::createdBy)
         .containsExactlyInAnyOrderElementsOf(
@@ -233,20 +233,20 @@ final class ReleasedDataTest {
             Silence::createdBy,
             Silence::comment)
         .contains(tuple("[alertname=~\"Mute.*\"]", end, "ann", "maintenance"));
-    assertThat(open(new AckSchema(RETENTION)).get(DISK_FULL.fingerprint()))
+    assertThat(open(AckSchema.of(RETENTION)).get(DISK_FULL.fingerprint()))
         .extracting(
             Acknowledgement::episode,
             Acknowledgement::by,
             Acknowledgement::comment,
             Acknowledgement::withdrawn)
         .containsExactly(origin, "bob", "on it", false);
-    assertThat(open(new IncidentSchema(RETENTION)).values())
+    assertThat(open(IncidentSchema.of(RETENTION)).values())
         .flatExtracting(incident -> incident.since().keySet())
         .containsExactlyInAnyOrderElementsOf(
             expected(
                 List.of(DISK_FULL.fingerprint(), RULE_FIRING.fingerprint()),
                 List.of(SHADOWED.fingerprint(), FROM_PEER.fingerprint())));
-    var groups = open(new GroupSchema());
+    var groups = open(GroupSchema.MAP);
     assertThat(groups.keySet())
         .extracting(key -> key.receiver() + " " + key.labels().get("alertname"))
         .containsExactlyInAnyOrderElementsOf(
@@ -261,7 +261,7 @@ final class ReleasedDataTest {
 
   private void assertDeliveryMaps() {
     var delivered = new LogKey("{}:{alertname=\"DiskFull\"}", "pager", "webhook", 0);
-    var notifications = open(new LogSchema());
+    var notifications = open(LogSchema.MAP);
     assertThat(notifications.values())
         .flatExtracting(entry -> entry.latest().firing())
         .containsExactlyInAnyOrderElementsOf(
@@ -271,14 +271,14 @@ final class ReleasedDataTest {
         .hasSameSizeAs(notifications.values());
     assertThat(notifications.get(delivered).latest().firing())
         .containsExactly(DISK_FULL.fingerprint());
-    var leases = open(new ClaimSchema());
+    var leases = open(ClaimSchema.MAP);
     assertThat(leases).containsKey(delivered);
     assertThat(leases.values())
         .extracting(Claim::holder)
         .containsExactlyInAnyOrderElementsOf(
             expected(List.of("fixture", "fixture", "fixture"), List.of("fixture", "peer")));
-    assertThat(open(new SenderStatusSchema()).get("fixture").since()).isBetween(origin, loop.now());
-    assertThat(open(new OutboxSchema()).values())
+    assertThat(open(SenderStatusSchema.MAP).get("fixture").since()).isBetween(origin, loop.now());
+    assertThat(open(OutboxSchema.MAP).values())
         .extracting(
             OutboxEntry::state, OutboxEntry::attempts, OutboxEntry::firing, OutboxEntry::cause)
         .containsExactly(
@@ -287,7 +287,7 @@ final class ReleasedDataTest {
                 1,
                 Set.of(THROTTLED.fingerprint()),
                 "unexpected status code 429"));
-    assertThat(open(new PauseSchema()).entrySet())
+    assertThat(open(PauseSchema.MAP).entrySet())
         .singleElement()
         .satisfies(pause -> {
           assertThat(pause.getKey().receiver()).isEqualTo("chat");
@@ -297,7 +297,7 @@ final class ReleasedDataTest {
   }
 
   private void assertRuleMaps() {
-    assertThat(open(new RuleStateSchema()).values())
+    assertThat(open(RuleStateSchema.MAP).values())
         .extracting(
             alert -> alert.labels().get("alertname"),
             RuleAlert::value,
@@ -305,7 +305,7 @@ final class ReleasedDataTest {
         .containsExactlyInAnyOrder(
             tuple("RuleFiring", 7.0, AlertState.Firing.class),
             tuple("RulePending", 8.0, AlertState.Pending.class));
-    var checkpoints = open(new RuleGroupSchema());
+    var checkpoints = open(RuleGroupSchema.MAP);
     assertThat(checkpoints).hasSize(2);
     assertThat(checkpoints.values())
         .allSatisfy(checkpoint -> assertThat(checkpoint.slot()).isBetween(origin, loop.now()));

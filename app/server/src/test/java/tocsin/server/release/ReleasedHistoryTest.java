@@ -141,7 +141,7 @@ final class ReleasedHistoryTest {
   }
 
   private String silenceOf(String alert) throws IOException {
-    return fixture.entries(new SilenceSchema(Duration.ZERO)).values().stream()
+    return fixture.entries(SilenceSchema.of(Duration.ZERO)).values().stream()
         .filter(each -> each.matchers().getFirst().value().equals(alert))
         .findFirst()
         .orElseThrow()

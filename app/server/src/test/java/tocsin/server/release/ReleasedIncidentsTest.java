@@ -66,7 +66,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void aGroupIsTaken() throws IOException {
-    var groups = fixture.entries(new TakingSchema());
+    var groups = fixture.entries(TakingSchema.MAP);
 
     assertThat(groups.keySet())
         .extracting(key -> key.group(), key -> key.receiver())
@@ -84,7 +84,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void aNoteIsInItsMapAndInTheHistory() throws IOException {
-    var note = only(fixture.entries(new NoteSchema()).values());
+    var note = only(fixture.entries(NoteSchema.MAP).values());
 
     assertThat(note.words()).isEqualTo("ana: It fails over");
     assertThat(List.of(note.at(), note.episode())).map(fixture::second).containsExactly(TAKEN, 203);
@@ -99,7 +99,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void theFormOfTheNoteHasActed() throws IOException {
-    assertThat(only(fixture.entries(new SubmissionSchema()).values()))
+    assertThat(only(fixture.entries(SubmissionSchema.MAP).values()))
         .extracting(
             each -> fixture.second(each.at()),
             Submission::state,
@@ -114,7 +114,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void aSessionHasEnded() throws IOException {
-    assertThat(fixture.entries(new EndedSessionSchema()).values())
+    assertThat(fixture.entries(EndedSessionSchema.MAP).values())
         .containsExactly(fixture.origin().plus(SESSION));
   }
 
@@ -145,7 +145,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void theCriticalAlertOfACycleIsChosen() throws IOException {
-    var choices = fixture.entries(new ChoiceSchema());
+    var choices = fixture.entries(ChoiceSchema.MAP);
 
     assertThat(choices).containsOnlyKeys(only(alerts("PowerLost")).fingerprint());
     assertThat(only(choices.values()))
@@ -156,7 +156,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void aHeartbeatHasFailed() throws IOException {
-    assertThat(fixture.entries(new HeartbeatSchema()).entrySet())
+    assertThat(fixture.entries(HeartbeatSchema.MAP).entrySet())
         .extracting(Map.Entry::getKey, each -> each.getValue().lastPing().map(fixture::second))
         .containsExactlyInAnyOrder(
             tuple("backup", Optional.empty()), tuple("backup@failed", Optional.of(207)));
@@ -164,8 +164,8 @@ final class ReleasedIncidentsTest {
 
   @Test
   void twoSourcesAreAbsentAndOneOfThemIsRetired() throws IOException {
-    var absences = fixture.entries(new AbsenceSchema());
-    var retirements = fixture.entries(new RetirementSchema());
+    var absences = fixture.entries(AbsenceSchema.MAP);
+    var retirements = fixture.entries(RetirementSchema.MAP);
 
     assertThat(absences.values())
         .noneMatch(AbsenceSchema.Entry::hasEnded)
@@ -186,7 +186,7 @@ final class ReleasedIncidentsTest {
 
   @Test
   void theStateOfAnAlertHasTheLabelsOfItsResult() throws IOException {
-    assertThat(only(fixture.entries(new RuleStateSchema()).values()))
+    assertThat(only(fixture.entries(RuleStateSchema.MAP).values()))
         .extracting(RuleAlert::labels, RuleAlert::result)
         .containsExactly(
             Labels.of("alertname", "Loaded", "cluster", "prod"), Labels.of("alertname", "Loaded"));
@@ -230,7 +230,7 @@ final class ReleasedIncidentsTest {
   }
 
   private List<Alert> alerts(String name) throws IOException {
-    return fixture.entries(new AlertSchema(Duration.ofDays(1))).values().stream()
+    return fixture.entries(AlertSchema.of(Duration.ofDays(1))).values().stream()
         .filter(alert -> alert.name().equals(name))
         .toList();
   }

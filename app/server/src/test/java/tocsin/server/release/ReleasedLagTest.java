@@ -64,7 +64,7 @@ final class ReleasedLagTest {
 
   @Test
   void theLedgerHasIncidentsOfEveryStatus() throws IOException {
-    assertThat(fixture.entries(new LedgerSchema()).entrySet())
+    assertThat(fixture.entries(LedgerSchema.MAP).entrySet())
         .allSatisfy(each -> {
           assertThat(each.getKey().id()).isEqualTo(each.getValue().id());
           assertThat(each.getKey().alert().rule())
@@ -98,7 +98,7 @@ final class ReleasedLagTest {
 
   @Test
   void holdsHaveTheirEndsAndGaps() throws IOException {
-    assertThat(fixture.entries(new HoldSchema()))
+    assertThat(fixture.entries(HoldSchema.MAP))
         .extractingByKeys(id("Held"), id("Rejoined"))
         .extracting(hold -> hold.end().map(fixture::evaluation), hold -> spans(hold.gaps()))
         .containsExactly(
@@ -107,7 +107,7 @@ final class ReleasedLagTest {
 
   @Test
   void oneSeriesLagsAndAnotherHasCaughtUp() throws IOException {
-    assertThat(fixture.entries(new LagStartSchema()))
+    assertThat(fixture.entries(LagStartSchema.MAP))
         .extractingByKeys(series("lagging_load"), series("first_load"))
         .extracting(lag -> lag.since().map(fixture::second), lag -> fixture.second(lag.updatedAt()))
         .containsExactly(
@@ -117,7 +117,7 @@ final class ReleasedLagTest {
 
   @Test
   void oneRecheckIsDoneAndAnotherIsPending() throws IOException {
-    assertThat(fixture.entries(new RecheckSchema(RETENTION)))
+    assertThat(fixture.entries(RecheckSchema.of(RETENTION)))
         .extractingByKeys(
             new AlertKey(id("FirstSource").bits(), "fixture"),
             new AlertKey(id("SecondSource").bits(), "fixture"))
@@ -136,7 +136,7 @@ final class ReleasedLagTest {
 
   @Test
   void endedIncidentsNameTheRoutesThatDidNotGetThem() throws IOException {
-    Map<Fingerprint, Occurrences> incidents = fixture.entries(new OccurrenceSchema(RETENTION));
+    Map<Fingerprint, Occurrences> incidents = fixture.entries(OccurrenceSchema.of(RETENTION));
     assertThat(incidents)
         .extractingByKeys(id("Hidden"), id("SecondSource"))
         .flatExtracting(Occurrences::sent)
@@ -148,7 +148,7 @@ final class ReleasedLagTest {
 
   @Test
   void theExemptionHasItsRoute() throws IOException {
-    Map<Fingerprint, ExemptionSchema.Exemption> exemptions = fixture.entries(new ExemptionSchema());
+    Map<Fingerprint, ExemptionSchema.Exemption> exemptions = fixture.entries(ExemptionSchema.MAP);
     assertThat(exemptions).containsOnlyKeys(id("Exempt"));
     assertThat(exemptions.values())
         .extracting(

@@ -35,7 +35,7 @@ final class ReleasedMailTest {
   void twoMailsWaitForRecipientsAndOneIsComplete(Recording recording) throws IOException {
     DataFixture fixture = recording.extract("-mail", folder);
 
-    assertThat(fixture.entries(new DeferredSchema()).values())
+    assertThat(fixture.entries(DeferredSchema.MAP).values())
         .extracting(
             mail -> mail.groupLabels().get("alertname"),
             mail -> mail.alerts().stream().map(Alert::name).toList(),

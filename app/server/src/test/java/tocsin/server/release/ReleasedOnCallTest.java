@@ -73,7 +73,7 @@ final class ReleasedOnCallTest {
   @Test
   void oneOverrideAppliesAndAnotherIsDeleted() throws IOException {
     int overridden = recording.byRelease(2, 1, 2, 1, 1);
-    assertThat(fixture.entries(new OverrideSchema()))
+    assertThat(fixture.entries(OverrideSchema.MAP))
         .hasSize(2)
         .allSatisfy((id, each) -> {
           assertThat(List.of(each.id(), each.schedule(), each.createdBy(), each.comment()))
@@ -128,13 +128,13 @@ final class ReleasedOnCallTest {
             List.of(
                 "\"ana\" at %s was skipped: EXRULE and RANGE are not supported"
                     .formatted(skipped)));
-    assertThat(fixture.entries(new CalendarSchema()))
+    assertThat(fixture.entries(CalendarSchema.MAP))
         .containsOnly(entry("network", content), entry("storage", content));
   }
 
   @Test
   void oneCalendarWasFetchedAndAnotherIsFailing() throws IOException {
-    Map<String, FetchSchema.Fetch> fetches = fixture.entries(new FetchSchema());
+    Map<String, FetchSchema.Fetch> fetches = fixture.entries(FetchSchema.MAP);
     assertThat(fetches).containsOnlyKeys("network", "storage");
     assertThat(fetches.get("storage"))
         .extracting(
@@ -154,7 +154,7 @@ final class ReleasedOnCallTest {
   @Test
   void everyScheduleWasAnnounced() throws IOException {
     int checked = recording.byRelease(16, 15, 16, 15, 16);
-    assertThat(fixture.entries(new AnnouncedSchema()))
+    assertThat(fixture.entries(AnnouncedSchema.MAP))
         .hasSize(4)
         .extractingByKeys("database", "network", "storage", "bank/vault")
         .extracting(AnnouncedSchema.Entry::people, each -> fixture.second(each.at()))
@@ -167,7 +167,7 @@ final class ReleasedOnCallTest {
 
   @Test
   void heartbeatsHaveTheirStartsAndPings() throws IOException {
-    assertThat(fixture.entries(new HeartbeatSchema()))
+    assertThat(fixture.entries(HeartbeatSchema.MAP))
         .hasSize(3)
         .extractingByKeys("pinged", "waiting", "missing")
         .extracting(
@@ -183,7 +183,7 @@ final class ReleasedOnCallTest {
   /// A state is stored as its position in the enum.
   @Test
   void receiptsHaveEveryState() throws IOException {
-    Map<String, Receipt> receipts = fixture.entries(new ReceiptSchema());
+    Map<String, Receipt> receipts = fixture.entries(ReceiptSchema.MAP);
     assertThat(receipts).allSatisfy((key, each) -> assertThat(each.key()).isEqualTo(key));
     assertThat(receipts.values())
         .extracting(Receipt::key, Receipt::state)
@@ -208,7 +208,7 @@ final class ReleasedOnCallTest {
 
   @Test
   void twoEscalationsAreUnderWay() throws IOException {
-    assertThat(fixture.entries(new IncidentSchema(Duration.ofDays(5))).values())
+    assertThat(fixture.entries(IncidentSchema.of(Duration.ofDays(5))).values())
         .flatExtracting(each -> each.since().entrySet())
         .extracting(Map.Entry::getKey, each -> fixture.second(each.getValue()))
         .containsExactlyInAnyOrder(
@@ -218,7 +218,7 @@ final class ReleasedOnCallTest {
 
   @Test
   void aTenantHasItsOnCallConfiguration() throws IOException {
-    var documents = fixture.entries(new HistorySchema());
+    var documents = fixture.entries(HistorySchema.MAP);
     assertThat(documents.get(DocumentKey.onCall(new Tenant("bank"))).content().map(Content::text))
         .contains(OnCallFixtureGenerator.TENANT_ON_CALL);
   }

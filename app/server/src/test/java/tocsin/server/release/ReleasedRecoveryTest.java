@@ -77,7 +77,7 @@ final class ReleasedRecoveryTest {
   @Test
   void theSecondPeriodOfUptimeBeganWithTheRestore() throws IOException {
     int firstStart = recording.byRelease(0, 0, 8, 3, 2);
-    assertThat(new TreeMap<>(fixture.entries(new UptimeSchema())).entrySet())
+    assertThat(new TreeMap<>(fixture.entries(UptimeSchema.MAP)).entrySet())
         .extracting(
             each -> fixture.second(each.getKey()),
             each -> fixture.second(each.getValue().end()),

@@ -34,14 +34,14 @@ final class ReleasedSourcesTest {
   void eachSourceHasItsOwnTimersAndAlerts(Recording recording) throws IOException {
     fixture = recording.extract("-sources", folder);
 
-    assertThat(fixture.entries(new RuleStateSchema()).values())
+    assertThat(fixture.entries(RuleStateSchema.MAP).values())
         .map(alert -> name(alert.labels()) + " " + describe(alert.state().orElseThrow()))
         .containsExactlyInAnyOrder(
             "Firing eu firing from 10",
             "Firing us firing from 14",
             "Pending eu pending from 10",
             "Pending us pending from 14");
-    assertThat(fixture.entries(new AlertSchema(Duration.ZERO)).values())
+    assertThat(fixture.entries(AlertSchema.of(Duration.ZERO)).values())
         .map(alert -> name(alert.labels()) + " from " + fixture.evaluation(alert.startsAt()))
         .containsExactlyInAnyOrder(
             "Firing eu from 10",

@@ -20,7 +20,7 @@ final class ReleasedVariablesTest {
   void membersStillKnowWhichVariableDiffers(Recording recording, @TempDir Path folder)
       throws IOException {
     Map<String, Announcement> members =
-        recording.extract("-variables", folder).entries(new VariablesSchema());
+        recording.extract("-variables", folder).entries(VariablesSchema.MAP);
 
     assertThat(members).containsOnlyKeys("fixture", "peer");
     Map<String, Variable> own = members.get("fixture").variables();

@@ -4,7 +4,6 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,37 +40,23 @@ final class StoredMap {
     var entries = new HashMap<String, byte[]>();
     Mesh.read(
         data.resolve("state").resolve(map),
-        new Undecoded(map),
+        MapSchema.of(map, MapSchema.Sync.AWAITED, LATIN_1, LATIN_1),
         (key, value) -> entries.put(key, value.getBytes(StandardCharsets.ISO_8859_1)));
     return entries;
   }
 
-  private record Undecoded(String name) implements MapSchema<String, String>, Codec<String> {
-    @Override
-    public Codec<String> keys() {
-      return this;
-    }
+  private static final Codec<String> LATIN_1 =
+      new Codec<>() {
+        @Override
+        public byte[] encode(String value) {
+          return value.getBytes(StandardCharsets.ISO_8859_1);
+        }
 
-    @Override
-    public Codec<String> values() {
-      return this;
-    }
-
-    @Override
-    public Instant expiresAt(String key, String value) {
-      return Instant.MAX;
-    }
-
-    @Override
-    public byte[] encode(String value) {
-      return value.getBytes(StandardCharsets.ISO_8859_1);
-    }
-
-    @Override
-    public String decode(byte[] bytes) {
-      return new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-  }
+        @Override
+        public String decode(byte[] bytes) {
+          return new String(bytes, StandardCharsets.ISO_8859_1);
+        }
+      };
 
   record NoPeers(String self, List<Peer> peers) implements Links {
     @Override

@@ -65,7 +65,7 @@ public final class ConfigStore {
 
   /// Opens the map. Call this on `loop`.
   public ConfigStore(Replication replication, EventLoop loop, String member, Capacity capacity) {
-    this.map = replication.open(new HistorySchema(), loop);
+    this.map = replication.open(HistorySchema.MAP, loop);
     this.loop = loop;
     this.member = member;
     this.capacity = capacity;

@@ -2,124 +2,62 @@ package tocsin.server.configs;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Optional;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
+import tocsin.replica.MapSchema.Trait;
 
 /// The replicated map `configs`.
-public final class HistorySchema implements MapSchema<DocumentKey, History> {
-  /// The map's name.
-  public static final String NAME = "configs";
-
-  private static final int VERSION = 1;
-
+public final class HistorySchema {
   /// Longer than `Replication.LONGEST_ABSENCE`, so that a returning member cannot undo a deletion.
   private static final Duration DELETION_RETENTION = Duration.ofDays(30);
 
-  private static final Codec<DocumentKey> KEYS = new Keys();
-  private static final Codec<History> VALUES = new Values();
+  private static final Codec<DocumentKey> KEYS =
+      Codec.of(
+          1,
+          (out, key) -> out.text(key.tenant().name()).text(key.namespace()).text(key.group()),
+          in -> new DocumentKey(new Tenant(in.text()), in.text(), in.text()));
 
-  @Override
-  public String name() {
-    return NAME;
-  }
+  private static final Codec<History> VALUES =
+      Codec.of(
+          1,
+          (out, history) ->
+              out.number(history.floor()).list(history.versions(), each -> write(out, each)),
+          in -> {
+            long floor = in.number();
+            return new History(in.list(() -> read(in)), floor);
+          });
 
-  @Override
-  public Codec<DocumentKey> keys() {
-    return KEYS;
-  }
+  public static final MapSchema<DocumentKey, History> MAP =
+      MapSchema.of("configs", Sync.BACKGROUND, KEYS, VALUES)
+          .expiring((_, history) -> expiry(history))
+          .joinedBy(History::merge)
+          .with(Trait.REFUSED_WITHOUT_DISK, Trait.READ_AFTER_WRITE);
 
-  @Override
-  public Codec<History> values() {
-    return VALUES;
-  }
+  private HistorySchema() {}
 
-  @Override
-  public Versioned<History> merge(Versioned<History> a, Versioned<History> b) {
-    return new Versioned<>(
-        a.value().merge(b.value()), a.stamp().compareTo(b.stamp()) >= 0 ? a.stamp() : b.stamp());
-  }
-
-  @Override
-  public Instant expiresAt(DocumentKey key, History history) {
+  private static Instant expiry(History history) {
     return history.content().isPresent()
         ? Instant.MAX
         : Instant.ofEpochMilli(history.newest().map(Change::sequence).orElse(0L))
             .plus(DELETION_RETENTION);
   }
 
-  @Override
-  public boolean isAwaited() {
-    return false;
+  private static void write(FieldWriter out, Change change) {
+    out.text(change.id()).number(change.sequence()).text(change.replaces());
+    out.text(change.author()).instant(change.at());
+    out.optional(change.content(), content -> out.text(content.text()).texts(content.templates()));
   }
 
-  @Override
-  public boolean isRefusedWithoutDisk() {
-    return true;
-  }
-
-  @Override
-  public boolean isReadAfterWrite() {
-    return true;
-  }
-
-  private static final class Keys implements Codec<DocumentKey> {
-    @Override
-    public byte[] encode(DocumentKey key) {
-      return new FieldWriter(VERSION)
-          .text(key.tenant().name())
-          .text(key.namespace())
-          .text(key.group())
-          .bytes();
-    }
-
-    @Override
-    public DocumentKey decode(byte[] bytes) {
-      var in = new FieldReader(bytes, VERSION);
-      var key = new DocumentKey(new Tenant(in.text()), in.text(), in.text());
-      in.end();
-      return key;
-    }
-  }
-
-  private static final class Values implements Codec<History> {
-    @Override
-    public byte[] encode(History history) {
-      FieldWriter out =
-          new FieldWriter(VERSION).number(history.floor()).number(history.versions().size());
-      for (Change change : history.versions()) {
-        out.text(change.id())
-            .number(change.sequence())
-            .text(change.replaces())
-            .text(change.author())
-            .instant(change.at())
-            .flag(change.content().isPresent());
-        change.content().ifPresent(content -> out.text(content.text()).texts(content.templates()));
-      }
-      return out.bytes();
-    }
-
-    @Override
-    public History decode(byte[] bytes) {
-      var in = new FieldReader(bytes, VERSION);
-      long floor = in.number();
-      var versions = new ArrayList<Change>();
-      for (int left = in.count(2); left > 0; left--) {
-        versions.add(
-            new Change(
-                in.text(),
-                in.number(),
-                in.text(),
-                in.text(),
-                in.instant(),
-                in.flag() ? Optional.of(new Content(in.text(), in.texts())) : Optional.empty()));
-      }
-      in.end();
-      return new History(versions, floor);
-    }
+  private static Change read(FieldReader in) {
+    return new Change(
+        in.text(),
+        in.number(),
+        in.text(),
+        in.text(),
+        in.instant(),
+        in.optional(() -> new Content(in.text(), in.texts())));
   }
 }

@@ -22,7 +22,7 @@ public final class Submissions {
 
   /// Opens the map. Call it on `loop`.
   public Submissions(Replication replication, EventLoop loop) {
-    this.map = replication.open(new SubmissionSchema(), loop);
+    this.map = replication.open(SubmissionSchema.MAP, loop);
     this.loop = loop;
   }
 

@@ -4,58 +4,50 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
-import tocsin.replica.Versioned;
+import tocsin.replica.MapSchema.Sync;
+import tocsin.replica.MapSchema.Trait;
 
 /// The replicated map `notebooks`. Each entry is a multi-value register: it keeps every revision
 /// that no other replaces, newest first.
-public final class NotebookSchema implements MapSchema<String, List<Revision>> {
+public final class NotebookSchema {
   private static final int VERSION = 1;
+
   private static final Duration TOMBSTONE_RETENTION = Duration.ofDays(30);
-  private static final Codec<List<Revision>> VALUES = new Values();
+
+  private static final Codec<List<Revision>> VALUES =
+      Codec.of(
+          VERSION,
+          (out, revisions) -> out.list(revisions, each -> write(out, each)),
+          in -> in.list(() -> read(in)));
+
   private static final Comparator<Revision> NEWEST_FIRST =
       Comparator.comparing(Revision::savedAt)
           .reversed()
           .thenComparing(revision -> VALUES.encode(List.of(revision)), Arrays::compare);
 
-  @Override
-  public String name() {
-    return "notebooks";
+  public static final MapSchema<String, List<Revision>> MAP =
+      MapSchema.of("notebooks", Sync.BACKGROUND, Codec.TEXT, VALUES)
+          .expiring((_, revisions) -> expiry(revisions))
+          .joinedBy(NotebookSchema::join)
+          .with(Trait.REFUSED_WITHOUT_DISK);
+
+  private NotebookSchema() {}
+
+  private static List<Revision> join(List<Revision> a, List<Revision> b) {
+    List<Revision> all = Stream.concat(a.stream(), b.stream()).distinct().toList();
+    return all.stream()
+        .filter(each -> all.stream().noneMatch(other -> other.replaces(each)))
+        .sorted(NEWEST_FIRST)
+        .toList();
   }
 
-  @Override
-  public Codec<String> keys() {
-    return Codec.TEXT;
-  }
-
-  @Override
-  public Codec<List<Revision>> values() {
-    return VALUES;
-  }
-
-  @Override
-  public Versioned<List<Revision>> merge(Versioned<List<Revision>> a, Versioned<List<Revision>> b) {
-    List<Revision> all = Stream.concat(a.value().stream(), b.value().stream()).distinct().toList();
-    List<Revision> kept =
-        all.stream()
-            .filter(each -> all.stream().noneMatch(other -> other.replaces(each)))
-            .sorted(NEWEST_FIRST)
-            .toList();
-    return new Versioned<>(kept, a.stamp().compareTo(b.stamp()) >= 0 ? a.stamp() : b.stamp());
-  }
-
-  @Override
-  public Instant expiresAt(String id, List<Revision> revisions) {
+  private static Instant expiry(List<Revision> revisions) {
     return revisions.stream()
         .map(each ->
             each.notebook().isPresent() ? Instant.MAX : each.savedAt().plus(TOMBSTONE_RETENTION))
@@ -63,14 +55,15 @@ public final class NotebookSchema implements MapSchema<String, List<Revision>> {
         .orElse(Instant.EPOCH);
   }
 
-  @Override
-  public boolean isAwaited() {
-    return false;
+  private static void write(FieldWriter out, Revision revision) {
+    out.map(revision.clock(), (member, counter) -> out.text(member).number(counter));
+    out.text(revision.author()).instant(revision.savedAt());
+    out.optional(revision.notebook(), notebook -> writeNotebook(notebook, out));
   }
 
-  @Override
-  public boolean isRefusedWithoutDisk() {
-    return true;
+  private static Revision read(FieldReader in) {
+    return new Revision(
+        in.map(in::text, in::number), in.text(), in.instant(), in.optional(() -> readNotebook(in)));
   }
 
   static int size(Notebook notebook) {
@@ -98,47 +91,6 @@ public final class NotebookSchema implements MapSchema<String, List<Revision>> {
         in.text(),
         in.text(),
         in.text(),
-        readList(in, () -> new Notebook.Cell(Notebook.CellKind.valueOf(in.text()), in.text())));
-  }
-
-  private static Revision readRevision(FieldReader in) {
-    var clock = new HashMap<String, Long>();
-    for (int left = in.count(2); left > 0; left--) {
-      clock.put(in.text(), in.number());
-    }
-    return new Revision(
-        clock,
-        in.text(),
-        in.instant(),
-        in.flag() ? Optional.of(readNotebook(in)) : Optional.empty());
-  }
-
-  private static <T> List<T> readList(FieldReader in, Supplier<T> element) {
-    return IntStream.range(0, in.count(2)).mapToObj(_ -> element.get()).toList();
-  }
-
-  private static final class Values implements Codec<List<Revision>> {
-    @Override
-    public byte[] encode(List<Revision> revisions) {
-      FieldWriter out = new FieldWriter(VERSION).number(revisions.size());
-      for (Revision revision : revisions) {
-        out.number(revision.clock().size());
-        new TreeMap<>(revision.clock())
-            .forEach((member, counter) -> out.text(member).number(counter));
-        out.text(revision.author())
-            .instant(revision.savedAt())
-            .flag(revision.notebook().isPresent());
-        revision.notebook().ifPresent(notebook -> writeNotebook(notebook, out));
-      }
-      return out.bytes();
-    }
-
-    @Override
-    public List<Revision> decode(byte[] bytes) {
-      var in = new FieldReader(bytes, VERSION);
-      List<Revision> revisions = readList(in, () -> readRevision(in));
-      in.end();
-      return revisions;
-    }
+        in.list(() -> new Notebook.Cell(Notebook.CellKind.valueOf(in.text()), in.text())));
   }
 }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.loop.SerialWrites;
+import tocsin.replica.MapSchema;
 import tocsin.replica.ReplicatedMap;
 import tocsin.replica.Replication;
 import tocsin.replica.WriteResult;
@@ -30,7 +31,7 @@ public final class NotebookStore {
   public static final int MAX_CELLS = 100;
   public static final int MAX_BYTES = 64 << 10;
   private static final int MAX_TITLE = 200;
-  private static final NotebookSchema SCHEMA = new NotebookSchema();
+  private static final MapSchema<String, List<Revision>> SCHEMA = NotebookSchema.MAP;
 
   private final ReplicatedMap<String, List<Revision>> map;
   private final EventLoop loop;

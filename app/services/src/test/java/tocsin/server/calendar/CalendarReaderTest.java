@@ -98,7 +98,7 @@ final class CalendarReaderTest {
     Content content = read(event(lines));
     assertThat(text(content)).isEqualTo(expected);
     assertThat(content.warnings()).isEmpty();
-    assertThat(new CalendarSchema().decode(new CalendarSchema().encode(content)))
+    assertThat(CalendarSchema.MAP.values().decode(CalendarSchema.MAP.values().encode(content)))
         .isEqualTo(content);
   }
 

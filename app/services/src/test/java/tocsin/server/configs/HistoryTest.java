@@ -41,7 +41,7 @@ class HistoryTest {
   @Test
   void theMergeIsCommutativeAssociativeAndIdempotent() {
     var random = new Random(1);
-    Codec<History> codec = new HistorySchema().values();
+    Codec<History> codec = HistorySchema.MAP.values();
     for (int i = 0; i < 200; i++) {
       History a = random(random);
       History b = random(random);

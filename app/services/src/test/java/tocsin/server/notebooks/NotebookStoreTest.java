@@ -127,7 +127,7 @@ class NotebookStoreTest {
         300,
         several(4, draw -> entry(draw.random())),
         entries -> {
-          var schema = new NotebookSchema();
+          var schema = NotebookSchema.MAP;
           var x = schema.merge(entries.get(0), entries.get(1));
           var y = entries.get(2);
           var z = entries.get(3);

@@ -23,7 +23,7 @@ class GroupComparisonTest {
             Instant.ofEpochSecond(second),
             new GroupNotification("pager", "{}:{}", firing, List.of(), 0),
             diagnosis);
-    Codec<Observation> codec = new ObservationSchema().values();
+    Codec<Observation> codec = ObservationSchema.MAP.values();
     all.add(codec.decode(codec.encode(observation)));
   }
 

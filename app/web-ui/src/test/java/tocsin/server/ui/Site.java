@@ -139,7 +139,7 @@ public final class Site implements AutoCloseable {
     var maps = new HomeReplication("a");
     var silences =
         new Silences(
-            maps.open(new SilenceSchema(Duration.ZERO), loop),
+            maps.open(SilenceSchema.of(Duration.ZERO), loop),
             loop,
             () -> "id",
             new SilenceLimits(0, 0, Duration.ZERO),

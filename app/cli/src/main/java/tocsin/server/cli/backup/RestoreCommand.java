@@ -125,7 +125,7 @@ public final class RestoreCommand implements Callable<Integer> {
     try {
       PrivateFiles.restrict(staging);
       Manifest manifest = ArchiveReader.extract(file, staging);
-      Path secrets = staging.resolve("state").resolve(HistorySchema.NAME);
+      Path secrets = staging.resolve("state").resolve(HistorySchema.MAP.name());
       if (Files.exists(secrets)) {
         PrivateFiles.restrict(secrets);
       }

@@ -52,8 +52,7 @@ final class MigrationPart {
     pending = files;
     imported = loop.ask(() -> new ImportedLog(mesh.replication(), loop)).join();
     // Also open outside shadow mode, so that the entries of a past trial expire.
-    var observations =
-        loop.ask(() -> mesh.replication().open(new ObservationSchema(), loop)).join();
+    var observations = loop.ask(() -> mesh.replication().open(ObservationSchema.MAP, loop)).join();
     if (settings.shadowMode()) {
       var mode =
           new ShadowMode(

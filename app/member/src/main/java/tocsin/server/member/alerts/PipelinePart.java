@@ -110,7 +110,7 @@ public final class PipelinePart {
       // resolved.
       Executor files = environment.executor("restore-marker", Work.IO);
       part.loop.after(
-          new LogSchema().longestAbsence(),
+          LogSchema.MAP.longestAbsence(),
           () -> files.execute(() -> endRestore(settings.directory())));
     }
     if (part.shadow().isPresent()

@@ -235,7 +235,7 @@ public final class MeshPart {
   private boolean hasStoredConfiguration() {
     List<MeshView.Peer> peers =
         mesh.view().maps().stream()
-            .filter(map -> map.name().equals(HistorySchema.NAME))
+            .filter(map -> map.name().equals(HistorySchema.MAP.name()))
             .flatMap(map -> map.peers().stream())
             .filter(peer -> links.supports(peer.name(), SCOPES))
             .toList();

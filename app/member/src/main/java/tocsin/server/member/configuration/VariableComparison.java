@@ -84,7 +84,7 @@ public final class VariableComparison {
       boolean isFirstStart,
       Map<String, Optional<String>> values,
       Consumer<Set<String>> listener) {
-    this.announcements = replication.open(new VariablesSchema(), loop);
+    this.announcements = replication.open(VariablesSchema.MAP, loop);
     this.loop = loop;
     this.cluster = cluster;
     this.listener = listener;

@@ -3,17 +3,23 @@ package tocsin.server.member.configuration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Map;
-import java.util.TreeMap;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
 import tocsin.replica.MapSchema;
+import tocsin.replica.MapSchema.Sync;
 import tocsin.replica.Replication;
 
 /// The replicated map `label-variables`: by member, the environment variables in its labels. Only
 /// that member writes its entry, and the newest write wins.
-public final class VariablesSchema implements MapSchema<String, VariablesSchema.Announcement> {
-  private static final int VERSION = 1;
+public final class VariablesSchema {
+  public static final MapSchema<String, Announcement> MAP =
+      MapSchema.of(
+              "label-variables",
+              Sync.BACKGROUND,
+              Codec.text(1),
+              Codec.of(1, VariablesSchema::write, VariablesSchema::read))
+          .expiring((_, value) -> value.written().plus(Replication.LONGEST_ABSENCE));
 
   /// One member's entry.
   ///
@@ -50,65 +56,21 @@ public final class VariablesSchema implements MapSchema<String, VariablesSchema.
     }
   }
 
-  @Override
-  public String name() {
-    return "label-variables";
+  private VariablesSchema() {}
+
+  private static void write(FieldWriter out, Announcement value) {
+    out.map(
+        value.variables(),
+        (reference, variable) -> {
+          out.text(reference).fixed(variable.digest());
+          out.number(variable.decision().round()).flag(variable.decision().differs());
+        });
+    out.instant(value.written());
   }
 
-  @Override
-  public Codec<String> keys() {
-    return new Codec<>() {
-      @Override
-      public byte[] encode(String member) {
-        return new FieldWriter(VERSION).text(member).bytes();
-      }
-
-      @Override
-      public String decode(byte[] bytes) {
-        var in = new FieldReader(bytes, VERSION);
-        String member = in.text();
-        in.end();
-        return member;
-      }
-    };
-  }
-
-  @Override
-  public Codec<Announcement> values() {
-    return new Codec<>() {
-      @Override
-      public byte[] encode(Announcement value) {
-        var out = new FieldWriter(VERSION).number(value.variables().size());
-        new TreeMap<>(value.variables())
-            .forEach((reference, variable) ->
-                out.text(reference)
-                    .fixed(variable.digest())
-                    .number(variable.decision().round())
-                    .flag(variable.decision().differs()));
-        return out.instant(value.written()).bytes();
-      }
-
-      @Override
-      public Announcement decode(byte[] bytes) {
-        var in = new FieldReader(bytes, VERSION);
-        var variables = new TreeMap<String, Variable>();
-        for (int left = in.count(1); left > 0; left--) {
-          variables.put(in.text(), new Variable(in.fixed(), new Decision(in.number(), in.flag())));
-        }
-        var value = new Announcement(variables, in.instant());
-        in.end();
-        return value;
-      }
-    };
-  }
-
-  @Override
-  public boolean isAwaited() {
-    return false;
-  }
-
-  @Override
-  public Instant expiresAt(String member, Announcement value) {
-    return value.written().plus(Replication.LONGEST_ABSENCE);
+  private static Announcement read(FieldReader in) {
+    return new Announcement(
+        in.map(in::text, () -> new Variable(in.fixed(), new Decision(in.number(), in.flag()))),
+        in.instant());
   }
 }

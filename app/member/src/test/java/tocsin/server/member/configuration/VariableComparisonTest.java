@@ -292,7 +292,7 @@ class VariableComparisonTest {
 
   @Test
   void peersGetNoValue() {
-    var schema = new VariablesSchema();
+    var schema = VariablesSchema.MAP;
     ReplicatedMap<String, Announcement> map = network.start("spy").open(schema, loop);
     start("a", "hunter2");
 

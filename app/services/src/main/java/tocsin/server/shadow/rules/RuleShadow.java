@@ -76,7 +76,7 @@ public final class RuleShadow {
       BooleanSupplier compares,
       PrometheusRegistry registry) {
     this.loop = loop;
-    this.map = replication.open(new ComparisonSchema(), loop);
+    this.map = replication.open(ComparisonSchema.MAP, loop);
     this.local = local;
     this.compares = compares;
     map.forEach(entries::put);

@@ -204,7 +204,7 @@ final class Sides implements LocalRules {
 
   /// Runs a round every 15 s, and passes what it publishes through its encoding.
   void pass(int seconds) {
-    Codec<ComparisonEntry> codec = new ComparisonSchema().values();
+    Codec<ComparisonEntry> codec = ComparisonSchema.MAP.values();
     for (int i = 0; i < seconds; i += 15) {
       published = comparisons.next(pairs(), published, config, this, now);
       published
