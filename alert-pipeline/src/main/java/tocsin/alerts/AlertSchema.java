@@ -18,12 +18,8 @@ import tocsin.replica.MapSchema.Sync;
 /// are kept so that they can still be notified after a full outage. Retention starts no earlier
 /// than their arrival, because clients send end times far in the past.
 public final class AlertSchema {
-  /// For the alerts in the values of other maps: without UTC offsets and empty annotations.
-  public static final Codec<Alert> EMBEDDED =
-      Codec.of(
-          1,
-          (out, alert) -> write(out, alert, Alert.Offsets.UTC, nonEmpty(alert.annotations())),
-          reader(AlertPool.small()));
+  /// For the alerts in the values of other maps.
+  public static final Codec<Alert> EMBEDDED = of(Duration.ZERO).values();
 
   private AlertSchema() {}
 
@@ -39,22 +35,17 @@ public final class AlertSchema {
             1,
             (out, key) -> out.fixed(key.bits()).text(key.source()),
             in -> new AlertKey(in.fixed(), in.text(pool.texts())));
-    Codec<Alert> values =
-        Codec.of(
-            1,
-            (out, alert) -> write(out, alert, alert.offsets(), alert.annotations()),
-            reader(pool));
+    Codec<Alert> values = Codec.of(1, AlertSchema::write, reader(pool));
     return MapSchema.of("alerts", Sync.AWAITED, keys, values)
         .expiring(
             (_, alert) -> Instants.later(alert.endsAt(), alert.updatedAt()).plus(keepResolved))
         .survivingAbsenceOf(Duration.ofHours(1));
   }
 
-  private static void write(
-      FieldWriter out, Alert alert, Alert.Offsets offsets, Labels annotations) {
-    out.labels(alert.labels()).labels(annotations);
-    new StoredTime(alert.startsAt(), offsets.start()).write(out);
-    new StoredTime(alert.endsAt(), offsets.end()).write(out);
+  private static void write(FieldWriter out, Alert alert) {
+    out.labels(alert.labels()).labels(alert.annotations());
+    new StoredTime(alert.startsAt(), alert.offsets().start()).write(out);
+    new StoredTime(alert.endsAt(), alert.offsets().end()).write(out);
     out.instant(alert.updatedAt()).text(alert.generatorUrl()).flag(alert.timedOut());
   }
 
@@ -70,9 +61,5 @@ public final class AlertSchema {
       return new Alert(kept, start.instant(), end.instant(), updatedAt, in.flag())
           .withOffsets(start.offset(), end.offset());
     };
-  }
-
-  private static Labels nonEmpty(Labels annotations) {
-    return annotations.filter(name -> !annotations.get(name).isEmpty());
   }
 }

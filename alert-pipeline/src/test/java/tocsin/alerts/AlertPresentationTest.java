@@ -5,11 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.labels.Labels;
 import tocsin.labels.TextPool;
+import tocsin.outbox.OutboxEntry;
+import tocsin.outbox.OutboxSchema;
+import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.MapSchema;
 
@@ -29,6 +34,15 @@ class AlertPresentationTest {
   @Test
   void offsetsAndEmptyAnnotationsAreStored() {
     assertThat(schema.values().decode(schema.values().encode(POSTED))).isEqualTo(POSTED);
+  }
+
+  @Test
+  void theCopiesInTheOutboxHaveThemToo() {
+    var entry =
+        new OutboxEntry(
+            OutboxEntry.State.DEAD, AT, AT, 1, Set.of(), Set.of(), "", "", List.of(POSTED));
+    Codec<OutboxEntry> codec = OutboxSchema.MAP.values();
+    assertThat(codec.decode(codec.encode(entry)).ends()).containsExactly(POSTED);
   }
 
   @Test
