@@ -14,7 +14,7 @@ public final class CalendarSchema {
   public static final MapSchema<String, Content> MAP =
       MapSchema.of(
               "on-call-calendars",
-              Sync.BACKGROUND,
+              Sync.AWAITED,
               Codec.TEXT,
               Codec.of(1, CalendarSchema::write, CalendarSchema::read))
           .expiring((_, value) -> value.until());

@@ -18,7 +18,7 @@ public final class OverrideSchema {
   public static final MapSchema<String, ShiftOverride> MAP =
       MapSchema.of(
               "on-call-overrides",
-              Sync.BACKGROUND,
+              Sync.AWAITED,
               Codec.TEXT,
               Codec.of(1, OverrideSchema::write, OverrideSchema::read))
           .expiring((_, value) -> value.deletedAt().orElse(value.endsAt()).plus(RETENTION))

@@ -36,7 +36,7 @@ public final class RecurringSchema {
                   in.instant()));
 
   public static final MapSchema<String, RecurringEntry> MAP =
-      MapSchema.of("recurring-silences", Sync.BACKGROUND, Codec.TEXT, VALUES)
+      MapSchema.of("recurring-silences", Sync.AWAITED, Codec.TEXT, VALUES)
           .expiring((_, entry) ->
               entry.status() == RecurringEntry.Status.DELETED
                   ? entry.updatedAt().plus(TOMBSTONE_RETENTION)

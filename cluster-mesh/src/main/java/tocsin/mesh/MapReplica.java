@@ -15,6 +15,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -81,6 +82,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
   /// @param restoredFrom when the backup was taken, after a restore
   /// @param health shared by the maps of one loop, like `pauses`
   /// @param informed called when a map has received the state of all peers
+  /// @param hasStarted whether a peer has opened most awaited maps of the loop
   record Shared(
       Links links,
       HybridClock clock,
@@ -91,7 +93,8 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
       Optional<Instant> restoredFrom,
       PeerHealth health,
       PauseCounter pauses,
-      Runnable informed) {}
+      Runnable informed,
+      Predicate<String> hasStarted) {}
 
   MapReplica(MapSchema<K, V> schema, EventLoop loop, RecordLog log, Shared with) {
     this.schema = schema;
@@ -136,7 +139,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
   /// An idle map ticks only to compare digests, unless it must notice that its loop has stopped.
   private long tickSpacing() {
-    if (schema.is(Trait.CONTENDED)
+    if (watchesStalls()
         || !informed
         || !waiting.isEmpty()
         || !queues.areIdle()
@@ -523,11 +526,25 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
 
   boolean isStarting(String peer) {
     PeerDeltaQueue<K> queue = queues.of(peer);
-    return queue != null && queue.isPeerStarting();
+    return queue != null && queue.isPeerStarting() && !queues.lacksMap(peer);
+  }
+
+  boolean hasStateOf(String peer) {
+    PeerDeltaQueue<K> queue = queues.of(peer);
+    return queue != null && queue.hasPeerState();
+  }
+
+  boolean isAwaited() {
+    return schema.isAwaited();
   }
 
   boolean hasStalled() {
-    return schema.is(Trait.CONTENDED) && stalls.hasStalled();
+    return watchesStalls() && stalls.hasStalled();
+  }
+
+  /// Only the leases must know of a stall, which takes a tick several times a second.
+  private boolean watchesStalls() {
+    return schema.is(Trait.CONTENDED) && schema.isAwaited();
   }
 
   private void tick() {
@@ -550,7 +567,7 @@ final class MapReplica<K, V> implements ReplicatedMap<K, V> {
       queues.livePeers().forEach(rounds::end);
       queues.resyncAll().forEach(antiEntropy::begin);
     }
-    if (schema.is(Trait.CONTENDED)) {
+    if (watchesStalls()) {
       excuse(stalls.beat());
     }
     fetchAwaitedState();

@@ -107,7 +107,8 @@ public final class Mesh implements Replication, AutoCloseable {
               logs.restoredFrom(),
               health(owner),
               pauses.computeIfAbsent(owner, PauseCounter::new),
-              () -> informed(owner));
+              () -> informed(owner),
+              peer -> hasStarted(owner, peer));
       var replica = new MapReplica<>(schema, owner, logs.open(schema.name()), shared);
       if (replicas.putIfAbsent(schema.name(), replica) != null) {
         throw new IllegalStateException("the map " + schema.name() + " is open already");
@@ -226,6 +227,14 @@ public final class Mesh implements Replication, AutoCloseable {
       }
     }
     return false;
+  }
+
+  private boolean hasStarted(EventLoop owner, String peer) {
+    List<MapReplica<?, ?>> awaited =
+        replicas.values().stream()
+            .filter(each -> each.loop().equals(owner) && each.isAwaited())
+            .toList();
+    return 2 * awaited.stream().filter(each -> each.hasStateOf(peer)).count() > awaited.size();
   }
 
   /// How the peers respond to a loop's maps. Use the result on that loop.

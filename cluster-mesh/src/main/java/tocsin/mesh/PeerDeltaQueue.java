@@ -109,6 +109,11 @@ final class PeerDeltaQueue<K> {
     return dirty.computeIfAbsent(key, _ -> new ArrayList<>(1));
   }
 
+  /// Whether this member has had all of the peer's entries since it joined.
+  boolean hasPeerState() {
+    return sync == Sync.RECEIVED;
+  }
+
   boolean isPeerStarting() {
     return sync == Sync.PEER_STARTING;
   }

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import tocsin.loop.EventLoop;
 import tocsin.replica.MapSchema;
@@ -36,8 +37,8 @@ final class PeerDeltaQueues<K> {
 
   private final String map;
 
-  /// Whether a missing acknowledgement is a fault. Older members may not have this map.
-  private final boolean known;
+  private final boolean isAwaited;
+  private final Predicate<String> hasStarted;
 
   private final boolean awaitsAll;
 
@@ -61,7 +62,8 @@ final class PeerDeltaQueues<K> {
 
   PeerDeltaQueues(MapSchema<K, ?> schema, EventLoop loop, MapReplica.Shared with) {
     this.map = schema.name();
-    this.known = schema.isAwaited();
+    this.isAwaited = schema.isAwaited();
+    this.hasStarted = with.hasStarted();
     this.awaitsAll = schema.is(Trait.CONTENDED) || schema.is(Trait.READ_AFTER_WRITE);
     this.loop = loop;
     this.links = with.links();
@@ -74,6 +76,18 @@ final class PeerDeltaQueues<K> {
 
   @Nullable PeerDeltaQueue<K> of(String peer) {
     return live.get(peer);
+  }
+
+  /// Whether a peer has opened the other maps of this loop and not this one, as an older release
+  /// does. Nothing waits for it then.
+  boolean lacksMap(String peer) {
+    PeerDeltaQueue<K> queue = live.get(peer);
+    return queue != null && queue.isPeerStarting() && hasStarted.test(peer);
+  }
+
+  /// Whether a missing acknowledgement is a fault. Only of an awaited map is it known who has it.
+  private boolean mustAcknowledge(String peer) {
+    return isAwaited && !lacksMap(peer);
   }
 
   Set<String> livePeers() {
@@ -153,7 +167,7 @@ final class PeerDeltaQueues<K> {
   private void send(String peer, PeerDeltaQueue<K> queue, List<byte[]> delta) {
     if (!delta.isEmpty()) {
       metrics.sent.labelValues(map).inc(delta.size());
-      if (known) {
+      if (mustAcknowledge(peer)) {
         health.asked(peer);
       }
       links.send(peer, Frame.encode(new Frame.Delta(map, queue.number(), delta)));
@@ -175,7 +189,7 @@ final class PeerDeltaQueues<K> {
       List<byte[]> delta = queue == null ? List.of() : dueRetry(peer, queue);
       if (queue != null && !delta.isEmpty()) {
         metrics.repeated.labelValues(map).inc();
-        if (known && queue.isStuck()) {
+        if (mustAcknowledge(peer) && queue.isStuck()) {
           links.renew(peer);
         }
         send(peer, queue, delta);
@@ -189,7 +203,7 @@ final class PeerDeltaQueues<K> {
     return queue.again(
         loop.monotonicNanos(),
         Math.max(lag, timing.repeatAfter().toNanos()),
-        known
+        mustAcknowledge(peer)
             ? Math.clamp(lag, LONGEST_RETRY_PAUSE.toNanos(), PeerDeltaQueue.SYNC_TIMEOUT.toNanos())
             : Long.MAX_VALUE);
   }
@@ -207,7 +221,7 @@ final class PeerDeltaQueues<K> {
     }
     var due = new ArrayList<String>();
     live.forEach((peer, queue) -> {
-      boolean unused = !known && queue.isPeerEmpty() && queue.isInSync();
+      boolean unused = !isAwaited && queue.isPeerEmpty() && queue.isInSync();
       int rarely = unused || links.self().compareTo(peer) < 0 ? 1 : RARER;
       boolean skipped = unused && isEmpty && tick / timing.compareEvery() % RARER_IF_EMPTY != 0;
       if (queue.isCompareDue(tick, rarely * timing.compareEvery()) && !skipped) {
@@ -281,7 +295,10 @@ final class PeerDeltaQueues<K> {
     if (live.size() != links.peers().size()) {
       return false;
     }
-    long inSync = live.values().stream().filter(PeerDeltaQueue::isInSync).count();
+    long inSync =
+        live.entrySet().stream()
+            .filter(each -> each.getValue().isInSync() || lacksMap(each.getKey()))
+            .count();
     return relay.isSmall() ? inSync == live.size() : inSync >= IN_STEP_IN_LARGE;
   }
 
@@ -346,7 +363,7 @@ final class PeerDeltaQueues<K> {
 
   /// Whether all live peers have acknowledged all that was written.
   boolean areHeard() {
-    return !known || busy.isEmpty();
+    return busy.stream().noneMatch(this::mustAcknowledge);
   }
 
   /// The age of the oldest change that a live peer has not acknowledged. A running peer that cannot
@@ -355,7 +372,7 @@ final class PeerDeltaQueues<K> {
     long max = 0;
     for (String peer : busy) {
       PeerDeltaQueue<K> queue = live.get(peer);
-      if (known && queue != null) {
+      if (mustAcknowledge(peer) && queue != null) {
         max = Math.max(max, queue.behindNanos(loop.monotonicNanos()));
       }
     }

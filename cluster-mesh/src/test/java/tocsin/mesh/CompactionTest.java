@@ -30,7 +30,8 @@ final class CompactionTest {
             Optional.empty(),
             new PeerHealth(loop),
             new PauseCounter(loop),
-            () -> {});
+            () -> {},
+            _ -> true);
     try (var disk = new DiskThread("disk")) {
       var log = DurableLog.open(folder, disk);
       var store = new ReplicaStore<>(RecoveryTest.SCHEMA, loop, log, shared);

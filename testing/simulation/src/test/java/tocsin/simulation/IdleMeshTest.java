@@ -21,6 +21,7 @@ import tocsin.mesh.swim.Swim;
 import tocsin.mesh.swim.SwimTiming;
 import tocsin.replica.Codec;
 import tocsin.replica.MapSchema;
+import tocsin.server.forms.SubmissionSchema;
 import tocsin.testkit.SimLoop;
 
 /// Each timer that fires wakes a thread, so an idle member has few.
@@ -45,6 +46,22 @@ final class IdleMeshTest {
       var _ = mesh.open(Register.MAP, new Counting()).put(name, new Register.Value(1, name));
     }
     assertThat(timersOfAMemberInASecond()).isBetween(1.0, 1.1);
+  }
+
+  @Test
+  void anIdleMapOfFormsTicksOnlyToCompare() {
+    var random = new SplittableRandom(1);
+    var network = new SimNetwork(time, random.split());
+    for (String name : MEMBERS) {
+      var _ =
+          new Mesh(
+                  network.plug(name, time),
+                  new SimDisk(time, random.split()),
+                  MeshTiming.defaults(),
+                  new PrometheusRegistry())
+              .open(SubmissionSchema.MAP, new Counting());
+    }
+    assertThat(timersOfAMemberInASecond()).isLessThan(1.0);
   }
 
   @Test

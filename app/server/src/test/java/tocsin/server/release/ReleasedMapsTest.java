@@ -28,13 +28,17 @@ final class ReleasedMapsTest {
   private static final List<String> OF_0_8_0 =
       Stream.concat(OF_0_7_0.stream(), Stream.of("-incidents")).toList();
 
+  static List<String> suffixes(Recording recording) {
+    return recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0, OF_0_8_0);
+  }
+
   @ParameterizedTest
   @EnumSource
   void everyMapOfTheReleaseHasAnEntryThatThisVersionDecodes(
       Recording recording, @TempDir Path folder) throws IOException {
     var released = new TreeSet<String>();
     var filled = new TreeSet<String>();
-    for (String suffix : recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0, OF_0_8_0)) {
+    for (String suffix : suffixes(recording)) {
       Path into = Files.createDirectory(folder.resolve("fixture" + suffix));
       Path state = recording.extract(suffix, into).data().resolve("state");
       // The release has left a directory for each of its maps, even an empty one.
