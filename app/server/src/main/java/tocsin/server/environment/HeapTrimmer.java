@@ -1,5 +1,6 @@
 package tocsin.server.environment;
 
+import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -17,7 +18,7 @@ final class HeapTrimmer implements Runnable {
 
   private static final long MIN_GROWTH = 16L << 20;
 
-  /// Forced collections take at most one part in this many of the time.
+  /// Forced collections take at most one part in this many of a core.
   private static final int DUTY_DIVISOR = 200;
 
   /// Above this much live data, pauses are long, so the heap may double between them.
@@ -25,10 +26,13 @@ final class HeapTrimmer implements Runnable {
 
   private final HeapPressure.Heap heap;
   private final LongSupplier nanos;
+  private final LongSupplier cpuNanos;
   private final long atStart;
   private long notBefore;
 
-  HeapTrimmer(HeapPressure.Heap heap, LongSupplier nanos) {
+  /// @param cpuNanos the CPU time of the process, all of which a serial collection has to itself
+  HeapTrimmer(HeapPressure.Heap heap, LongSupplier nanos, LongSupplier cpuNanos) {
+    this.cpuNanos = cpuNanos;
     this.heap = heap;
     this.nanos = nanos;
     atStart = heap.used();
@@ -40,7 +44,12 @@ final class HeapTrimmer implements Runnable {
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getName().equals("Tenured Gen"))
         .findFirst()
-        .<Runnable>map(pool -> new HeapTrimmer(HeapPressure.heap(pool), System::nanoTime))
+        .<Runnable>map(pool ->
+            new HeapTrimmer(
+                HeapPressure.heap(pool),
+                System::nanoTime,
+                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
+                    ::getProcessCpuTime))
         .orElse(() -> {});
   }
 
@@ -51,9 +60,12 @@ final class HeapTrimmer implements Runnable {
     long live = heap.live() > 0 ? heap.live() : atStart;
     long growth = live > LARGE ? live : Math.max(MIN_GROWTH, live / 4);
     if (start - notBefore >= 0 && heap.used() >= live + growth) {
+      long cpuBefore = cpuNanos.getAsLong();
       live = heap.collected();
       Duration pause = Duration.ofNanos(nanos.getAsLong() - start);
-      notBefore = start + DUTY_DIVISOR * pause.toNanos();
+      // A collection that had to wait for the CPU must not postpone the next for minutes.
+      notBefore =
+          start + DUTY_DIVISOR * Math.min(pause.toNanos(), cpuNanos.getAsLong() - cpuBefore);
       if (live > LARGE && pause.compareTo(LONG_PAUSE) > 0) {
         LOG.atWarn()
             .addKeyValue("pause_ms", pause.toMillis())

@@ -13,6 +13,9 @@ final class HeapPressureTest {
 
   private static final class Heap implements HeapPressure.Heap {
     private long nanos;
+    private long cpuNanos;
+    private Duration waitsForCpu = Duration.ZERO;
+    private Duration works = Duration.ZERO;
     private long lasting;
     private long garbage;
     private long live;
@@ -31,6 +34,8 @@ final class HeapPressureTest {
     @Override
     public long collected() {
       collections++;
+      cpuNanos += works.toNanos();
+      nanos += works.plus(waitsForCpu).toNanos();
       garbage = 0;
       live = lasting;
       return live;
@@ -89,7 +94,7 @@ final class HeapPressureTest {
 
   @Test
   void aCollectionIsNotRepeatedToTrimTheHeap() {
-    var trimmer = new HeapTrimmer(heap, () -> heap.nanos);
+    var trimmer = new HeapTrimmer(heap, () -> heap.nanos, () -> heap.cpuNanos);
     heap.lasting = 100 << 20;
     assertThat(isFullAfter(MOMENT)).isTrue();
 
@@ -106,7 +111,7 @@ final class HeapPressureTest {
   @Test
   void garbageIsCollectedLongBeforeTheHeapIsFull() {
     heap.lasting = 100 << 20;
-    var old = new HeapTrimmer(heap, () -> heap.nanos);
+    var old = new HeapTrimmer(heap, () -> heap.nanos, () -> heap.cpuNanos);
     heap.garbage = 24 << 20;
     old.run();
     assertThat(heap.collections).isZero();
@@ -114,5 +119,18 @@ final class HeapPressureTest {
     heap.garbage = 25 << 20;
     old.run();
     assertThat(heap.garbage).isZero();
+  }
+
+  @Test
+  void aCollectionThatWaitedForTheCpuPostponesTheNextOnlyByItsWork() {
+    var trimmer = new HeapTrimmer(heap, () -> heap.nanos, () -> heap.cpuNanos);
+    heap.works = Duration.ofMillis(50);
+    heap.waitsForCpu = Duration.ofSeconds(3);
+    for (int second = 0; second <= 10; second++) {
+      heap.garbage = 50 << 20;
+      trimmer.run();
+      assertThat(heap.collections).isEqualTo(second < 7 ? 1 : 2);
+      heap.nanos += Duration.ofSeconds(1).toNanos();
+    }
   }
 }
