@@ -311,6 +311,17 @@ class ExplainFirstLineTest {
   }
 
   @Test
+  void anUnsentAlertIsListedAlthoughManyNewerOnesWereSent() throws IOException {
+    silence("alertname=Many i=old");
+    post(1_200, "Many i=old");
+    for (int i = 0; i < 30; i++) {
+      post(1_200, "Many i=" + i);
+    }
+    await("Many i=29", "Sent to");
+    assertThat(run("explain Many")).containsIgnoringCase("silenced by ana");
+  }
+
+  @Test
   void theFirstLineHasAnEditThatWasNotReloaded() throws IOException {
     try {
       save(CONFIG.replace("receiver: chat", "receiver: pager"));

@@ -49,6 +49,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
   /// How many recent starts and ends are searched for candidates and suggestions.
   private static final int MAX_SEARCHED = 2_000;
 
+  /// Of more alerts than a report lists, this many are searched for those that were not sent.
+  private static final int MAX_TRIED = 500;
+
   /// What can still delay or stop the notification of an alert that has ended.
   private static final Set<Reason> IN_OUTBOX = EnumSet.range(Reason.QUEUED, Reason.OUTBOX_DROPPED);
 
@@ -383,7 +386,8 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
         .toList();
   }
 
-  /// The alerts that were firing at the time, or had just been rejected, and then the others.
+  /// The alerts that were firing at the time, or had just been rejected, and then the others. Of
+  /// too many, those that were not sent come first.
   ///
   /// @param relabelled alerts that matched before relabelling
   private List<Fingerprint> candidates(
@@ -414,10 +418,27 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
                 event.alerts().getFirst(),
                 event.at().plus(RejectionSearch.RECENT).isBefore(time),
                 Boolean::logicalAnd));
-    return ended.entrySet().stream()
+    var found = new LinkedHashSet<Fingerprint>();
+    if (at.isEmpty() && ended.size() > MAX_ALERTS) {
+      ended.entrySet().stream()
+          .filter(each -> !each.getValue())
+          .map(Map.Entry::getKey)
+          .limit(MAX_TRIED)
+          .filter(this::isUnsent)
+          .limit(MAX_ALERTS)
+          .forEach(found::add);
+    }
+    ended.entrySet().stream()
         .sorted(Map.Entry.comparingByValue())
-        .map(Map.Entry::getKey)
-        .toList();
+        .forEach(each -> found.add(each.getKey()));
+    return List.copyOf(found);
+  }
+
+  private boolean isUnsent(Fingerprint id) {
+    return source
+        .explain(id, List.of(), Optional.empty())
+        .map(now -> now.reason() != Reason.SENT)
+        .orElse(true);
   }
 
   private static EventQuery upTo(Optional<Instant> at) {

@@ -33,7 +33,8 @@ public record IncidentTimeline(List<Row> rows, List<String> warnings) {
   private static final int PAGE = 10_000;
   private static final int MAX_NAMED = 3;
 
-  /// Equal events with others between them share a row only if they are this close.
+  /// Equal events with others between them share a row only if they are this close, and if each
+  /// alert's events stay in their order.
   private static final Duration SAME_MOMENT = Duration.ofMinutes(1);
 
   /// A run of equal events.
@@ -53,6 +54,7 @@ public record IncidentTimeline(List<Row> rows, List<String> warnings) {
   private record Kind(String type, String receiver, String summary) {}
 
   private static final class Run {
+    private final int index;
     private final Kind kind;
     private final Instant at;
     private final Set<Fingerprint> alerts = new HashSet<>();
@@ -60,7 +62,8 @@ public record IncidentTimeline(List<Row> rows, List<String> warnings) {
     private Instant lastAt;
     private int count;
 
-    Run(Kind kind, Instant at) {
+    Run(int index, Kind kind, Instant at) {
+      this.index = index;
       this.kind = kind;
       this.at = at;
       this.lastAt = at;
@@ -140,16 +143,24 @@ public record IncidentTimeline(List<Row> rows, List<String> warnings) {
   static List<Row> fold(List<EventLine> lines) {
     var runs = new ArrayList<Run>();
     var latest = new HashMap<Kind, Run>();
+    var lastRows = new HashMap<Fingerprint, Integer>();
     for (EventLine line : lines) {
       Kind kind = kind(line);
       Instant at = line.event().at();
       Run run = latest.get(kind);
-      if (run == null || !(run.equals(runs.getLast()) || at.isBefore(run.at.plus(SAME_MOMENT)))) {
-        run = new Run(kind, at);
+      List<Fingerprint> alerts = line.event().alerts();
+      int lastRow = alerts.stream().mapToInt(id -> lastRows.getOrDefault(id, 0)).max().orElse(0);
+      if (run == null
+          || run.index < lastRow
+          || !(run.equals(runs.getLast()) || at.isBefore(run.at.plus(SAME_MOMENT)))) {
+        run = new Run(runs.size(), kind, at);
         runs.add(run);
         latest.put(kind, run);
       }
       run.add(line);
+      for (Fingerprint alert : alerts) {
+        lastRows.put(alert, run.index);
+      }
     }
     return runs.stream().map(Run::row).toList();
   }

@@ -2,8 +2,8 @@ package tocsin.server.ui.alerts;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -45,17 +45,16 @@ public record ListedAlert(
     return ack.isEmpty() && !state.isSuppressed();
   }
 
-  /// Keeps the first occurrence of each alert.
+  /// Keeps one occurrence of each alert: the first that is not muted, if there is one.
   static List<ListedAlert> distinct(Stream<ListedAlert> alerts) {
-    var seen = new BitSet();
-    var distinct = new ArrayList<ListedAlert>();
-    alerts.forEachOrdered(alert -> {
-      if (!seen.get(alert.index())) {
-        seen.set(alert.index());
-        distinct.add(alert);
-      }
-    });
-    return distinct;
+    var distinct = new LinkedHashMap<Integer, ListedAlert>();
+    alerts.forEachOrdered(alert -> distinct.merge(alert.index(), alert, ListedAlert::orUnmuted));
+    return new ArrayList<>(distinct.values());
+  }
+
+  /// This occurrence of an alert, unless only the other one can notify.
+  ListedAlert orUnmuted(ListedAlert other) {
+    return state.isSuppressed() && !other.state.isSuppressed() ? other : this;
   }
 
   /// The labels that all the alerts share. The list must not be empty.

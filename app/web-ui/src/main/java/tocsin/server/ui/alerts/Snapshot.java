@@ -19,7 +19,7 @@ import tocsin.server.api.alertmanager.Alerting.GroupView;
 
 /// All alerts at one time.
 ///
-/// @param alerts each alert once
+/// @param alerts each alert once, as firing if any of its routes is not muted
 /// @param silenceNames the author and comment of each silence that mutes an alert, by ID
 public record Snapshot(
     Instant at,
@@ -61,6 +61,9 @@ public record Snapshot(
           alerts.add(alert);
           byFingerprint.put(fingerprint, alert);
           names.add(view.alert().name());
+        } else {
+          alerts.set(known.index(), known.orUnmuted(alert));
+          byFingerprint.put(fingerprint, known.orUnmuted(alert));
         }
       }
       groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
