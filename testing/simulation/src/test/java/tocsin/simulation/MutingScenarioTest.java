@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import tocsin.alert.Alert;
+import tocsin.alert.Severity;
 import tocsin.labels.Labels;
 import tocsin.nflog.LogKey;
 import tocsin.notify.Integration;
@@ -238,7 +239,8 @@ final class MutingScenarioTest {
     return all;
   }
 
-  /// Further alerts close a second ring, and the last of them is the most severe.
+  /// Further alerts close a second ring, and are more severe. None is a marker, which no cycle
+  /// lifts, unless the routes discard them all.
   @ParameterizedTest
   @MethodSource("cases")
   void oneAlertOfEveryCycleIsSent(Shape shape, int members) {
@@ -252,12 +254,22 @@ final class MutingScenarioTest {
             .collect(Collectors.joining(", ", "\ninhibit_rules: [", "]\n"));
     String routes = shape.file().replaceFirst("(?ms)^inhibit_rules:.*?(?=^[a-z]|\\z)", "") + rules;
     try (var run = new MutingRun(routes, "{}", members, BOOT, random)) {
-      List<Span> all = new MutingStory(run.config, START, random).alerts;
+      List<Labels> any =
+          new MutingStory(run.config, START, random)
+              .alerts.stream()
+                  .map(Span::labels)
+                  .map(each ->
+                      Severity.of(each) == Severity.INFO ? each.with("severity", "warning") : each)
+                  .toList();
+      List<Labels> routed =
+          any.stream()
+              .filter(each -> isRouted(run, each) && isRouted(run, each.with("severity", "p0")))
+              .toList();
+      List<Labels> all = routed.isEmpty() ? any : routed;
       var ring = new ArrayList<Span>();
       for (int i = 0; i < 3 * length; i++) {
         Labels labels =
             all.get(i % all.size())
-                .labels()
                 .with("ring", "r" + i % length)
                 .with("ring_site", i < 2 * length ? "north" : "south")
                 .with("story", "n" + i);
@@ -288,11 +300,20 @@ final class MutingScenarioTest {
             .map(Alert::labels)
             .filter(each -> cycle.stream().anyMatch(one -> one.labels().equals(each)))
             .collect(Collectors.toSet());
-    boolean reachesAnyone =
+    boolean reachesAnyone = cycle.stream().anyMatch(each -> isRouted(run, each.labels()));
+    // An urgent alert that joins a cycle of warnings is sent too.
+    long urgencies =
         cycle.stream()
-            .flatMap(each -> run.config.route().match(each.labels()).stream())
-            .anyMatch(route -> !run.integrations(route.receiver()).isEmpty());
-    assertThat(paged).as("sent of %s", cycle).hasSize(reachesAnyone ? 1 : 0);
+                .filter(each -> each.from().isBefore(START.plusSeconds(60)))
+                .anyMatch(each -> Severity.of(each.labels()).isUrgent())
+            ? 1
+            : cycle.stream().map(each -> Severity.of(each.labels()).isUrgent()).distinct().count();
+    assertThat(paged).as("sent of %s", cycle).hasSize(reachesAnyone ? (int) urgencies : 0);
+  }
+
+  private static boolean isRouted(MutingRun run, Labels alert) {
+    return run.config.route().match(alert).stream()
+        .anyMatch(route -> !run.integrations(route.receiver()).isEmpty());
   }
 
   private interface TargetCheck {
