@@ -277,10 +277,9 @@ public final class Escalations {
     Optional<Alert> alert = acks.alert(id);
     Optional<Joining> awaited = joining.awaited(key, id);
     Instant from =
-        awaited
-            .filter(_ -> alert.filter(found -> since.isBefore(found.startsAt())).isPresent())
-            .map(each -> Instants.earlier(each.at(), since.plus(Taking.WINDOW)))
-            .orElse(since);
+        awaited.isPresent() && alert.filter(found -> since.isBefore(found.startsAt())).isPresent()
+            ? Instants.earlier(awaited.get().at(), since.plus(Taking.WINDOW))
+            : since;
     return new Run(
         timers.start(id, from),
         alert.flatMap(found -> reach.kindOf(found.labels())),

@@ -53,7 +53,9 @@ public final class Notes {
         listedAlerts -= note.alerts().size();
       });
       after.ifPresent(note -> index(id, note));
-      after.filter(_ -> before.isEmpty()).ifPresent(note -> history.add(note.event()));
+      if (before.isEmpty()) {
+        after.ifPresent(note -> history.add(note.event()));
+      }
     });
   }
 

@@ -222,8 +222,10 @@ public final class TakenGroups {
 
   private void cover(Alert alert, Joining joined) {
     joining.put(alert.fingerprint(), joined);
+    if (acks.wasAnswered(alert)) {
+      return;
+    }
     taking(joined)
-        .filter(_ -> !acks.wasAnswered(alert))
         .ifPresent(taking -> {
           Instant since =
               escalations.since(joined.group()).getOrDefault(alert.fingerprint(), joined.at());

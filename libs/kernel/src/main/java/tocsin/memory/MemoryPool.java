@@ -118,19 +118,6 @@ public final class MemoryPool {
     }
   }
 
-  /// Resizes an owner that takes precedence over the pool's leases, which then
-  /// [yield][MemoryLease#shouldYield]. It grows by at most half of the rest of the limit at a time,
-  /// so that small reservations still fit.
-  ///
-  /// @throws MemoryLimitException if the bytes do not fit
-  public void displaceLeases(String owner, long bytes) {
-    if (bytes > 0 && 2 * bytes > limit - usedBy(owner)) {
-      countRejection();
-      throw new MemoryLimitException(this, usedBy(owner) + 2 * bytes);
-    }
-    add(owner, bytes);
-  }
-
   /// Starts an empty lease.
   public MemoryLease lease() {
     return new MemoryLease(this);

@@ -142,16 +142,6 @@ public final class Bytes {
     return text;
   }
 
-  /// Joined text whose escaped bytes may now form characters.
-  public static String rejoined(String text) {
-    for (int i = 0; i + 1 < text.length(); i++) {
-      if (isEscape(text, i)) {
-        return decode(encode(text));
-      }
-    }
-    return text;
-  }
-
   /// Compares as the bytes compare.
   public static int compare(String a, String b) {
     return isAscii(a) && isAscii(b) ? a.compareTo(b) : Arrays.compareUnsigned(encode(a), encode(b));
