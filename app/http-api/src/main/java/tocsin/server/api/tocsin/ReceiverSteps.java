@@ -3,6 +3,7 @@ package tocsin.server.api.tocsin;
 import com.google.common.base.CharMatcher;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
@@ -46,7 +47,8 @@ public final class ReceiverSteps {
     return chain.pages().stream()
         .map(page ->
             new StepsResponse.Step(
-                DurationText.format(Duration.between(at, page.first())),
+                DurationText.format(
+                    Duration.between(at, page.first()).truncatedTo(ChronoUnit.SECONDS)),
                 page.every().map(DurationText::format).orElse(""),
                 page.receiver(),
                 reach.integrations(page.receiver()),
