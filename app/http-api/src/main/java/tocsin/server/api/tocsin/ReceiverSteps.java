@@ -54,6 +54,7 @@ public final class ReceiverSteps {
                 reach.integrations(page.receiver()),
                 page.person().orElse(""),
                 page.describe(receiver)))
+        .distinct()
         .toList();
   }
 }
