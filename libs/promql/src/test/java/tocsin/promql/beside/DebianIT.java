@@ -86,7 +86,16 @@ final class DebianIT {
         || Math.abs(a - b) <= TOLERANCE * Math.max(Math.abs(a), Math.abs(b));
   }
 
-  private static String difference(Debian.Answer ours, Debian.Answer theirs) {
+  /// Older versions multiply an infinite neighbour by its weight of 0, and so give NaN.
+  private static boolean isInfiniteQuantile(String query, Double own, Double their) {
+    return query.startsWith("quantile")
+        && own != null
+        && own.isInfinite()
+        && their != null
+        && their.isNaN();
+  }
+
+  private static String difference(String query, Debian.Answer ours, Debian.Answer theirs) {
     if (ours.error().contains("many-to-one matching must be explicit")) {
       // Newer versions also fail when the comparison is false.
       return "";
@@ -105,7 +114,7 @@ final class DebianIT {
         Double own = row.getValue().get(at);
         Double their = other.get(at);
         boolean same = own != null && their != null && same(own, their);
-        if (!same) {
+        if (!same && !isInfiniteQuantile(query, own, their)) {
           return "%s at %d: ours %s, theirs %s".formatted(row.getKey(), at, own, their);
         }
       }
@@ -124,7 +133,7 @@ final class DebianIT {
         String query = new RandomQueries(random, Dialect.DEBIAN).query(random.nextInt(5));
         List<Debian.Answer> both = ask(debian, query, random);
         empty += both.getFirst().rows().isEmpty() ? 1 : 0;
-        String difference = difference(both.getFirst(), both.getLast());
+        String difference = difference(query, both.getFirst(), both.getLast());
         if (!difference.isEmpty()) {
           differences.add("seed " + seed + " " + query + ": " + difference);
         }
