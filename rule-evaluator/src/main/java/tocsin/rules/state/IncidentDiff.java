@@ -145,6 +145,9 @@ final class IncidentDiff {
           && !isQuiet()) {
         repeat(
             Kind.RESOLVED, Collections.max(ledger, Comparator.comparing(LedgerEntry::updatedAt)));
+      } else if (!ledger.isEmpty() && situation.occasion() == Occasion.REWIND) {
+        // An earlier rewind to the same evaluation may have repeated the resolution at this time.
+        nextUpdate = nextUpdate.plus(STEP);
       }
       Optional<Span> unsure = fold.ended().stream().filter(this::mayGoOn).findFirst();
       sendMissed(Kind.MISSED, unsure.map(Span::start).orElse(Instant.MAX));

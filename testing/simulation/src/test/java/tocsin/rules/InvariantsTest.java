@@ -1,7 +1,6 @@
 package tocsin.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +14,6 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -39,10 +37,6 @@ class InvariantsTest {
 
   /// The longest interval of a group, the largest settle time and the time to evaluate.
   private static final Duration SLACK = Duration.ofSeconds(40);
-
-  /// The start of the incident that each of these seeds does not notify.
-  private static final Map<Integer, String> FAIL_WITH_CRASHES =
-      Map.of(1123, "00:16:09.568Z", 1611, "00:13:29.045Z");
 
   private enum Mode {
     PUNCTUAL,
@@ -102,6 +96,8 @@ class InvariantsTest {
     "CRASHES, 20438",
     "CRASHES, 20627",
     "CRASHES, 30491",
+    "CRASHES, 1123",
+    "CRASHES, 1611",
     "PUNCTUAL, 31687"
   })
   void regressionSeedsPass(Mode mode, int seed) {
@@ -112,18 +108,7 @@ class InvariantsTest {
   @EnumSource
   @Tag("soak")
   void manySeedsPass(Mode mode) {
-    IntStream.range(0, 2_000)
-        .filter(seed -> mode != Mode.CRASHES || !FAIL_WITH_CRASHES.containsKey(seed))
-        .forEach(seed -> regressionSeedsPass(mode, seed));
-  }
-
-  /// A fault, which rare-faults.md lists. The alert's next incident does page.
-  @Test
-  @Tag("soak")
-  void crashesCanLoseTheFirstOfTwoIncidentsInABacklog() {
-    FAIL_WITH_CRASHES.forEach((seed, start) ->
-        assertThatThrownBy(() -> regressionSeedsPass(Mode.CRASHES, seed))
-            .hasMessageContainingAll("start=2026-01-01T" + start, "but none did"));
+    IntStream.range(0, 2_000).forEach(seed -> regressionSeedsPass(mode, seed));
   }
 
   private static void check(Mode mode, Trial trial) {
