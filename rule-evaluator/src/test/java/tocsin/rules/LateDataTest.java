@@ -772,6 +772,18 @@ class LateDataTest {
   }
 
   @Test
+  void aMemberWithANewNameFinishesTheRewindOfARecordingRule() {
+    cluster.scrape(LOAD, high(150, 210), stall(120, 400));
+    load("{record: copy, expr: load}, {alert: High, expr: copy == 1}");
+    passUntil(400);
+    cluster.loop.advance(Duration.ofMillis(500));
+    cluster.moveData(member, "b");
+    member = cluster.start("b").load("rules.yml", file);
+    cluster.pass(60);
+    assertThat(pages()).containsExactly("150-210");
+  }
+
+  @Test
   void aBacklogThatArrivesDuringAReloadIsRewound() {
     cluster.scrape(LOAD, high(150, 210), stall(120, 400));
     load("{alert: High, expr: load == 1}");

@@ -235,6 +235,13 @@ final class TestCluster {
     return new Member(name);
   }
 
+  /// Stops a member, and leaves its maps and samples to another name, as a restore does.
+  void moveData(Member from, String to) {
+    start(to).kill();
+    from.kill();
+    stores.put(to, stores.remove(from.name));
+  }
+
   PushedStore store(String name) {
     return stores.computeIfAbsent(name, _ -> new PushedStore());
   }

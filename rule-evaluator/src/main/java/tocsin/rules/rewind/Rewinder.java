@@ -6,11 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import tocsin.labels.Scope;
@@ -152,7 +153,8 @@ public final class Rewinder {
 
   /// Rewinds the time that this member's previous process left unfinished, and the samples that
   /// arrived before the rules were loaded. Either is part of a backlog, whose first samples that
-  /// process may have received without recognizing it.
+  /// process may have received without recognizing it. A member with a new name may have the data
+  /// of any other, and so rewinds what any has left unfinished.
   ///
   /// @return whether there was such a process
   public boolean continueAfterRestart() {
@@ -161,6 +163,9 @@ public final class Rewinder {
             .flatMap(key -> statuses.get(key).stream())
             .toList();
     own.forEach(this::continueFrom);
+    if (own.isEmpty()) {
+      markAll(unfinished(key -> key.endsWith(OWN)));
+    }
     return !own.isEmpty();
   }
 
@@ -188,19 +193,19 @@ public final class Rewinder {
 
   /// Repeats the rewinds that a group's previous owner may not have finished.
   public void acquired(RuleGroup group, boolean handedOver) {
-    queue.acquired(group, unfinishedElsewhere(), handedOver);
+    queue.acquired(group, unfinished(key -> !key.endsWith(OWN)), handedOver);
   }
 
-  /// From where the members were rewinding alerting rules, or [Instant#MAX].
-  private Instant unfinishedElsewhere() {
-    var times = new ArrayList<Instant>();
+  /// From where the members were rewinding, by the statuses with these keys, or [Instant#MAX].
+  private Instant unfinished(Predicate<String> keys) {
+    var times = new ArrayList<>(List.of(Instant.MAX));
     Instant since = loop.now().minus(timing.reach());
-    statuses.forEach((key, status) ->
-        status
-            .pending()
-            .filter(_ -> !key.endsWith(OWN) && status.updatedAt().isAfter(since))
-            .ifPresent(times::add));
-    return times.stream().min(Comparator.naturalOrder()).orElse(Instant.MAX);
+    statuses.forEach((key, status) -> {
+      if (keys.test(key) && status.updatedAt().isAfter(since)) {
+        status.pending().ifPresent(times::add);
+      }
+    });
+    return Collections.min(times);
   }
 
   /// Whether a rewind of the rule is waiting or running.
@@ -295,7 +300,6 @@ public final class Rewinder {
   /// Renews this member's status. A finished rewind stays in it until the next call, because its
   /// groups may have been handed over just before.
   public void renew() {
-
     if (!queue.index().all().isEmpty()) {
       publish(/* mayAdvance= */ true);
     }
