@@ -40,6 +40,7 @@ public final class AlertStore {
   private final ReplicatedMap<AlertKey, Alert> map;
   private final EventLoop loop;
   private final String self;
+  private final Instant openedAt;
   private final AlertLimits limits;
   private final AlertPool pool;
   private final AlertTable known = new AlertTable();
@@ -99,6 +100,7 @@ public final class AlertStore {
     this.map = map;
     this.loop = loop;
     this.self = self;
+    this.openedAt = loop.now();
     this.limits = limits;
     this.pool = pool;
     this.deferredExpiry = new DeferredExpiryWriter(loop, this::persist);
@@ -381,10 +383,12 @@ public final class AlertStore {
     Instant now = loop.now();
     Alert old = before.alert();
     Alert merged = AlertMerge.onto(old, posted);
-    // The merge hides a new start, which listeners must see.
+    // The merge hides a new start, which listeners must see. An alert without a start gets its time
+    // of arrival, which matters only if the stored version may be from a backup.
     boolean restarted =
         posted.startsAt().isAfter(Instants.later(old.startsAt(), old.updatedAt()))
-            && !posted.startsAt().equals(posted.updatedAt());
+            && (!posted.startsAt().equals(posted.updatedAt())
+                || old.updatedAt().isBefore(openedAt));
     if (before.lastWriteFailed() || restarted || !hasSameContent(old, merged)) {
       return false;
     }

@@ -82,7 +82,7 @@ final class ReturningAlerts {
     }
     if (known == null) {
       add(new Arrival(posted, Optional.empty(), origin));
-    } else if (known.isResolved(loop.now()) || hasOwnStart(posted)) {
+    } else if (known.isResolved(loop.now()) || hasOwnStart(posted) || isFromBackup(known)) {
       Instant lastHeard =
           Instants.later(known.startsAt(), Instants.earlier(known.updatedAt(), known.endsAt()));
       if (Continuity.isNew(posted, lastHeard, Evidence.OUTAGE)) {
@@ -97,11 +97,16 @@ final class ReturningAlerts {
     return !posted.startsAt().equals(posted.updatedAt()) || EventLabels.isEvent(posted.labels());
   }
 
+  /// Its incident may have ended since, and a repeated page does less harm than a missed one.
+  private boolean isFromBackup(Alert known) {
+    Outage outage = outages.last().orElse(null);
+    return outage != null && outage.restored() && known.updatedAt().isBefore(outage.until());
+  }
+
   /// A rule keeps the start of a held alert that fires again.
   ///
   /// @param heldEnd the end that it would have got
   void holdEnded(Alert alert, Instant heldEnd) {
-
     add(new Arrival(alert, Optional.of(heldEnd), Origin.HOLD));
   }
 

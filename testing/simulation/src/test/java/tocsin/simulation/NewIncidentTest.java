@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -113,6 +114,34 @@ final class NewIncidentTest {
     cluster.time.advance(Duration.ofSeconds(10));
     run(3);
     assertThat(sent).isEmpty();
+  }
+
+  /// The alert in the backup has not expired, and may have been resolved since.
+  @ParameterizedTest
+  @CsvSource({"SHORT_OUTAGE, 0", "RESTORE, 1", "RESTORE_AND_RESTART, 1"})
+  void anAlertWithoutAStartPagesOnceAfterARestore(Fault fault, int pages) throws IOException {
+    cluster.setup.configuration = SimSetup.configuration(ROUTES, OWN, "groups: []");
+    cluster.setup.deliverTo((_, each) -> sent.add(each.receiver()));
+    start();
+    postWithoutStart(2);
+    sent.clear();
+    suffer(fault, Duration.ofMinutes(1));
+    cluster.startAll();
+    cluster.time.advance(Duration.ofSeconds(10));
+    postWithoutStart(5);
+    assertThat(sent).isEqualTo(Collections.nCopies(pages, "pager"));
+  }
+
+  private void postWithoutStart(int minutes) {
+    for (int i = 0; i < 2 * minutes; i++) {
+      for (SimMember member : cluster.live().values()) {
+        var _ =
+            member.post(now ->
+                new Alert(
+                    labels("Down 1"), Labels.EMPTY, now, now.plusSeconds(300), now, "", true));
+        cluster.time.advance(Duration.ofSeconds(10));
+      }
+    }
   }
 
   /// Behind a load balancer, each member gets other alerts of the group, and at the same moment.
