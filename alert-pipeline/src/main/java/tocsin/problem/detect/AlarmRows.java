@@ -34,10 +34,10 @@ record AlarmRows(
     return switch (problem.kind()) {
       case RELOAD_FAILED, CONFIG_INVALID, OVERLOADED -> false;
       case RECEIVER_FAILING, PAGING_FAILED -> problem.lost().isEmpty() || hasLostPage;
-      case TEAM_CONFIG_REJECTED, SERIES_WITHOUT_SOURCE, SOURCES_MERGED -> false;
+      case SERIES_WITHOUT_SOURCE, SOURCES_MERGED -> false;
       // Its detector lowers the severity while another source lives.
       case SOURCE_SILENT -> !usual.has(AlarmLabels.COPY);
-      case TEAM_LIMIT_REACHED, ALERTS_REJECTED, EVENT_REFUSED -> hasLostPage;
+      case TEAM_CONFIG_REJECTED, TEAM_LIMIT_REACHED, ALERTS_REJECTED, EVENT_REFUSED -> hasLostPage;
       case ALERTS_UNROUTED ->
           problem.lost().stream().anyMatch(each -> Severity.of(each) == Severity.CRITICAL);
       default -> true;

@@ -133,6 +133,39 @@ final class TeamProblemsTest {
     }
   }
 
+  /// The file has a valid rule of a severity, and one with a syntax error.
+  @ParameterizedTest
+  @CsvSource({"critical, false, true", "warning, false, false", "critical, true, false"})
+  void aRejectedFilePagesIfItsUrgentRulesDoNotRun(String severity, boolean ran, boolean pages) {
+    String file =
+        "groups: [{name: g, rules: [{alert: Down, expr: up == 0, labels: {severity: %s}}%s]}]";
+    try (var site = withObjects(1, ROOT_PAGES)) {
+      if (ran) {
+        add("a.yml", TeamDocument.Kind.RULE_FILE, file.formatted(severity, ""));
+        site.pass(1);
+        documents.clear();
+      }
+      add("a.yml", TeamDocument.Kind.RULE_FILE, file.formatted(severity, ", {record: r, expr: (}"));
+      assertThat(site.pass(15))
+          .isEqualTo(pages ? List.of("pager +TocsinTeamConfigRejected") : List.of());
+      assertThat(site.problems()).contains("team_config_rejected firing");
+    }
+  }
+
+  @Test
+  void theAlarmOfARejectedFileTakesTheRouteOfItsUrgentRules() {
+    String bySeverity = ROUTES.replace("team=shop", "team=shop, severity=critical");
+    try (var site = withObjects(3, bySeverity)) {
+      add(
+          "a.yml",
+          TeamDocument.Kind.RULE_FILE,
+          "groups: [{name: g, rules: [{alert: Down, expr: (, labels: {severity: critical}}]}]");
+      assertThat(site.pass(15)).containsExactly("shop +TocsinTeamConfigRejected");
+      assertThat(site.delivered.get("TocsinTeamConfigRejected").annotations().get("summary"))
+          .endsWith("Undelivered: Down");
+    }
+  }
+
   @Test
   void theAlarmPassesAFullLimitAndTakesNoPlaceInIt() {
     try (var site = new ProblemSite(3, ROUTES, TEAMS.formatted("max_alerts: 1"), NO_RULES)) {

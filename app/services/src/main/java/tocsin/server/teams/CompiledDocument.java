@@ -18,8 +18,9 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.server.rulenames.SkippedGroups;
 import tocsin.yaml.Problems;
 
-/// A parsed document: its rule groups or its routing, or else its errors.
+/// A parsed document: its rule groups or its routing, and its errors.
 ///
+/// @param groups if it has errors, those that could be read, which must not be run
 /// @param errors one line for each; empty if it is valid
 /// @param recovered the errors of the YAML documents that were skipped
 /// @param warnings these, and other likely mistakes
@@ -46,38 +47,40 @@ public record CompiledDocument(
   public static CompiledDocument of(
       TeamDocument document, ExpressionSyntax syntax, TeamRoutesReader routes) {
     if (!document.error().isEmpty()) {
-      return invalid(document, document.error());
+      return invalid(document, List.of(), document.error());
     }
     var problems = new Problems();
     try (var _ = RequestMemory.temporary()) {
       List<RuleGroupSpec> groups = groups(document, syntax, problems);
       Optional<Read> routing = routing(document, routes, problems);
-      return problems.isEmpty()
-          ? new CompiledDocument(
-              document,
-              groups,
-              routing.map(Read::routing),
-              routing.map(Read::onCall).orElse(OnCallConfig.NONE),
-              "",
-              problems.recovered().stream().map(String::valueOf).toList(),
-              Stream.concat(
-                      problems.warnings().stream().map(String::valueOf),
-                      RuleVariables.unexpanded(groups)
-                          .map(text -> document.id() + ": " + text)
-                          .stream())
-                  .toList(),
-              problems.advisories().stream().map(String::valueOf).toList(),
-              document.bytes())
-          : invalid(document, problems.report().strip());
+      if (!problems.isEmpty()) {
+        return invalid(document, groups, problems.report().strip());
+      }
+      return new CompiledDocument(
+          document,
+          groups,
+          routing.map(Read::routing),
+          routing.map(Read::onCall).orElse(OnCallConfig.NONE),
+          "",
+          problems.recovered().stream().map(String::valueOf).toList(),
+          Stream.concat(
+                  problems.warnings().stream().map(String::valueOf),
+                  RuleVariables.unexpanded(groups)
+                      .map(text -> document.id() + ": " + text)
+                      .stream())
+              .toList(),
+          problems.advisories().stream().map(String::valueOf).toList(),
+          document.bytes());
     } catch (RejectedExecutionException e) {
-      return invalid(document, document.id() + " is too large: " + e.getMessage());
+      return invalid(document, List.of(), document.id() + " is too large: " + e.getMessage());
     }
   }
 
-  private static CompiledDocument invalid(TeamDocument document, String errors) {
+  private static CompiledDocument invalid(
+      TeamDocument document, List<RuleGroupSpec> groups, String errors) {
     return new CompiledDocument(
         document,
-        List.of(),
+        groups,
         Optional.empty(),
         OnCallConfig.NONE,
         errors,

@@ -1,5 +1,6 @@
 package tocsin.server.teams;
 
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -328,9 +329,8 @@ public final class TeamConfigs {
       if (previous == null || !previous.document().equals(document)) {
         files.ifPresent(kept -> kept.write(document.id(), document.text()));
       }
-
     } else {
-      reject(document, source.describe(document, reason));
+      reject(compiled, source.describe(document, reason));
     }
   }
 
@@ -357,13 +357,13 @@ public final class TeamConfigs {
     return previous;
   }
 
-  private void reject(TeamDocument document, String reason) {
+  private void reject(CompiledDocument compiled, String reason) {
+    TeamDocument document = compiled.document();
     Rejection before = rejections.get(document.id());
     boolean lastValidRuns = running.containsKey(document.id());
+    Instant since = before == null ? clock.instant() : before.since();
     rejections.put(
-        document.id(),
-        new Rejection(
-            document, reason, before == null ? clock.instant() : before.since(), lastValidRuns));
+        document.id(), new Rejection(document, reason, since, lastValidRuns, compiled.groups()));
     if (before == null || !before.reason().equals(reason)) {
       LOG.atError()
           .addKeyValue("document", document.id())

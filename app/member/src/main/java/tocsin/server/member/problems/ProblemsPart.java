@@ -157,7 +157,7 @@ public final class ProblemsPart {
         new LostPeers(with.mesh(), with.absences(), !settings.cluster().peers().isEmpty()),
         new MachineFaults(with.mesh(), with.health()),
         new LostState(with.mesh(), with.ingestion(), environment.clock().instant()),
-        unlessReportedByRules(new TeamProblems(with.config().teams(), with.quotas())),
+        unlessReportedByRules(new TeamProblems(with.config(), with.quotas())),
         unlessReportedByRules(new RejectedAlerts(with.pipeline())),
         unlessReportedByRules(_ -> with.sources().problems()),
         with.sources()::mergingRules,
