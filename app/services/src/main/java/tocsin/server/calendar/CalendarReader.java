@@ -51,6 +51,9 @@ public final class CalendarReader {
   /// By `UID`, the occurrences that other events replace.
   private final Map<String, List<Time>> replaced = new HashMap<>();
 
+  /// By `UID`, the events that also replace all later occurrences.
+  private final Map<String, List<Component>> following = new HashMap<>();
+
   private int text;
 
   private CalendarReader(List<Component> file, ZoneId location, Instant from, Instant until) {
@@ -133,56 +136,99 @@ public final class CalendarReader {
   }
 
   private void add(Component event) {
-    Optional<Property> changes = event.find("RECURRENCE-ID");
-    if (event.find("EXRULE").isPresent()
-        || changes.filter(id -> !id.parameter("RANGE").isEmpty()).isPresent()) {
-      throw new IllegalArgumentException("EXRULE and RANGE are not supported");
+    Property id = event.find("RECURRENCE-ID").orElse(null);
+    String range = id == null ? "" : id.parameter("RANGE");
+    if (event.find("EXRULE").isPresent() || !range.matches("(?i)|THISANDFUTURE")) {
+      throw new IllegalArgumentException("EXRULE and RANGE=THISANDPRIOR are not supported");
     }
-    if (!event.text("STATUS").equalsIgnoreCase("CANCELLED")) {
-      addOccurrences(event, changes.isEmpty());
+    if (id != null) {
+      if (!isCancelled(event)) {
+        addOccurrences(event, List.of(start(event)));
+      }
+      replaced.computeIfAbsent(event.text("UID"), _ -> new ArrayList<>()).addAll(times(id, local));
+      if (!range.isEmpty()) {
+        following.computeIfAbsent(event.text("UID"), _ -> new ArrayList<>()).add(event);
+      }
+    } else if (!isCancelled(event)) {
+      addSeries(event);
     }
-    changes.ifPresent(id ->
-        replaced
-            .computeIfAbsent(event.text("UID"), _ -> new ArrayList<>())
-            .addAll(times(id, local)));
   }
 
-  private void addOccurrences(Component event, boolean isSeries) {
-    Time start =
-        times(
-                event
-                    .find("DTSTART")
-                    .orElseThrow(() -> new IllegalArgumentException("it has no start")),
-                local)
-            .getFirst();
-    Function<Time, Instant> endOf = end(event, start);
-    Duration length = Duration.between(start.instant(), endOf.apply(start));
-    if (length.isNegative()) {
+  private static boolean isCancelled(Component event) {
+    return event.text("STATUS").equalsIgnoreCase("CANCELLED");
+  }
+
+  /// Each change to the following occurrences takes the place of the series, until the next one.
+  private void addSeries(Component series) {
+    var parts = new TreeMap<Instant, Component>(Map.of(Instant.MIN, series));
+    for (Component change : following.getOrDefault(series.text("UID"), List.of())) {
+      parts.put(original(change, series).instant(), change);
+    }
+    parts.forEach((since, event) -> {
+      if (!isCancelled(event)) {
+        Instant before = Objects.requireNonNullElse(parts.higherKey(since), Instant.MAX);
+        addOccurrences(event, starts(series, event, since, before));
+      }
+    });
+  }
+
+  /// The start that an event has in its series.
+  private Time original(Component event, Component series) {
+    Time first = start(series);
+    Time id = event.find("RECURRENCE-ID").map(each -> times(each, local).getFirst()).orElse(first);
+    return first.isDate() || id.isDate() ? first.at(first.wall().with(id.day(location))) : id;
+  }
+
+  /// The starts that a series has in a period, moved as far on the wall clock as an event is.
+  private List<Time> starts(Component series, Component event, Instant since, Instant before) {
+    Time first = start(series);
+    Time start = start(event);
+    Time original = original(event, series);
+    Duration moved = Duration.between(original.instant(), start.instant());
+    Instant earliest = from.minus(length(event)).minus(moved).minus(Duration.ofDays(1));
+    Instant latest = until.minus(moved).plus(Duration.ofDays(1));
+    var starts = new TreeMap<Instant, Time>(Map.of(first.instant(), first));
+    for (Property rule : series.all("RRULE")) {
+      rules.expand(rule.value(), first, earliest, latest).stream()
+          .map(first::at)
+          .forEach(each -> starts.put(each.instant(), each));
+    }
+    times(series, "RDATE", first).forEach(each -> starts.put(each.instant(), each));
+    Time anchor = starts.getOrDefault(original.instant(), original);
+    var days = new HashSet<LocalDate>();
+    Stream.concat(
+            times(series, "EXDATE", first),
+            replaced.getOrDefault(series.text("UID"), List.of()).stream())
+        .forEach(each -> {
+          if (first.isDate() || each.isDate()) {
+            days.add(each.day(location));
+          } else {
+            starts.remove(each.instant());
+          }
+        });
+    Duration shift = Duration.between(anchor.wall(), start.wall());
+    return starts.subMap(since, before).values().stream()
+        .filter(each -> !days.contains(each.wall().toLocalDate()))
+        .map(each -> event.equals(series) ? each : start.at(each.wall().plus(shift)))
+        .toList();
+  }
+
+  private Time start(Component event) {
+    Property start =
+        event.find("DTSTART").orElseThrow(() -> new IllegalArgumentException("it has no start"));
+    return times(start, local).getFirst();
+  }
+
+  private Duration length(Component event) {
+    Time start = start(event);
+    return Duration.between(start.instant(), end(event, start).apply(start));
+  }
+
+  private void addOccurrences(Component event, List<Time> starts) {
+    if (length(event).isNegative()) {
       throw new IllegalArgumentException("it ends before it starts");
     }
-    var starts = new TreeMap<Instant, Time>(Map.of(start.instant(), start));
-    if (isSeries) {
-      for (Property rule : event.all("RRULE")) {
-        rules
-            .expand(rule.value(), start, from.minus(length).minus(Duration.ofDays(1)), until)
-            .stream()
-            .map(start::at)
-            .forEach(each -> starts.put(each.instant(), each));
-      }
-      times(event, "RDATE", start).forEach(each -> starts.put(each.instant(), each));
-      var days = new HashSet<LocalDate>();
-      Stream.concat(
-              times(event, "EXDATE", start),
-              replaced.getOrDefault(event.text("UID"), List.of()).stream())
-          .forEach(each -> {
-            if (start.isDate() || each.isDate()) {
-              days.add(each.day(location));
-            } else {
-              starts.remove(each.instant());
-            }
-          });
-      starts.values().removeIf(each -> days.contains(each.wall().toLocalDate()));
-    }
+    Function<Time, Instant> endOf = end(event, start(event));
     String title = shortened(event.text("SUMMARY"));
     List<String> attendees =
         event.all("ATTENDEE").stream()
@@ -192,20 +238,19 @@ public final class CalendarReader {
             .filter(each -> !each.isEmpty())
             .distinct()
             .toList();
-    starts
-        .headMap(until)
-        .forEach((at, each) -> {
-          Instant end = endOf.apply(each);
-          if (end.isAfter(from) && end.isAfter(at)) {
-            events.add(new CalendarEvent(at, end, title, attendees));
-            text += title.length() + attendees.stream().mapToInt(String::length).sum();
-            if (events.size() > MAX_EVENTS || text > MAX_TEXT) {
-              throw new TooLargeException(
-                  "it has more than %d occurrences, or %d characters of titles and attendees"
-                      .formatted(MAX_EVENTS, MAX_TEXT));
-            }
-          }
-        });
+    for (Time each : starts) {
+      Instant at = each.instant();
+      Instant end = endOf.apply(each);
+      if (at.isBefore(until) && end.isAfter(from) && end.isAfter(at)) {
+        events.add(new CalendarEvent(at, end, title, attendees));
+        text += title.length() + attendees.stream().mapToInt(String::length).sum();
+        if (events.size() > MAX_EVENTS || text > MAX_TEXT) {
+          throw new TooLargeException(
+              "it has more than %d occurrences, or %d characters of titles and attendees"
+                  .formatted(MAX_EVENTS, MAX_TEXT));
+        }
+      }
+    }
   }
 
   /// The end of each occurrence. It keeps its wall time, so that weekly shifts still meet when the

@@ -142,6 +142,42 @@ final class CalendarReaderTest {
     assertThat(text(read(file))).isEqualTo("03-01T09 1h ana, 03-02T12 1h ben, 03-05T09 1h ben");
   }
 
+  /// The changes apply to Ana's five Mondays from 15 March, and `+` separates them.
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '>',
+      textBlock =
+          """
+          FROM:20270322T080000Z|SUMMARY:ben|DTSTART;TZID=Europe/Berlin:20270323T100000|DURATION:PT2H > 03-15T08 1h ana, 03-23T09 2h ben, 03-30T08 2h ben, 04-06T08 2h ben, 04-13T08 2h ben
+          FROM:20270329T070000Z|STATUS:CANCELLED > 03-15T08 1h ana, 03-22T08 1h ana
+          FROM;VALUE=DATE:20270405|SUMMARY:ben|DTSTART;VALUE=DATE:20270405 > 03-15T08 1h ana, 03-22T08 1h ana, 03-29T07 1h ana, 04-04T22 24h ben, 04-11T22 24h ben
+          FROM:20270329T070000Z|SUMMARY:cy|DTSTART:20270329T070000Z|DURATION:PT1H+FROM:20270315T080000Z|SUMMARY:ben|DTSTART:20270315T080000Z|DURATION:PT1H+RECURRENCE-ID:20270405T070000Z|STATUS:CANCELLED > 03-15T08 1h ben, 03-22T08 1h ben, 03-29T07 1h cy, 04-12T07 1h cy
+          """)
+  void aChangeCanApplyToAllFollowingOccurrences(String changes, String expected)
+      throws IOException {
+    String series =
+        event(
+            "UID:1|SUMMARY:ana|DTSTART;TZID=Europe/Berlin:20270315T090000|DURATION:PT1H|RRULE:FREQ=WEEKLY;COUNT=5");
+    String events =
+        changes
+            .replace("FROM", "RECURRENCE-ID;RANGE=THISANDFUTURE")
+            .replace("+", "|END:VEVENT|BEGIN:VEVENT|UID:1|");
+    Content content = read(series + event("UID:1|" + events));
+    assertThat(text(content)).isEqualTo(expected);
+    assertThat(content.warnings()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"202701", "202707"})
+  void aChangeCanMoveOccurrencesIntoThePeriod(String month) throws IOException {
+    String series =
+        "UID:1|DTSTART:%1$s01T090000Z|DURATION:PT1H|RRULE:FREQ=DAILY;UNTIL=%1$s02T090000Z";
+    String change =
+        "UID:1|RECURRENCE-ID;RANGE=THISANDFUTURE:%1$s01T090000Z|DTSTART:20270310T090000Z|DURATION:PT1H";
+    assertThat(text(read((event(series) + event(change)).formatted(month))))
+        .isEqualTo("03-10T09 1h, 03-11T09 1h");
+  }
+
   @Test
   void usesTheZonesOfTheFileAndWarnsOfAnUndefinedOne() throws IOException {
     String zone =
