@@ -180,6 +180,22 @@ final class Backlog implements AlertStore.Listener {
   /// Has an alert that fires or is held judged by its past.
   void foundLate(Alert alert) {
     dependencies.rechecks().judge(alert.fingerprint(), alert.startsAt());
+    if (couldOutrunInhibitor(alert) && table.of(alert).isEmpty() && table.hasRoom(alert)) {
+      Instant now = dependencies.loop().now();
+      var _ = table.put(BacklogEntry.waiting(alert, now, dependencies.peers().self()));
+    }
+  }
+
+  /// Whether a new alert is too old for `group_wait`, in which its inhibitor would have arrived.
+  private boolean couldOutrunInhibitor(Alert alert) {
+    BacklogRouting routing = dependencies.routing().get();
+    Alert stored = dependencies.alerts().get(alert.fingerprint());
+    Duration age = Duration.between(alert.startsAt(), alert.updatedAt());
+    return routing.canBeInhibited(alert)
+        && (stored == null
+            || (stored.isResolved(dependencies.loop().now()) && !progress.isOpen(stored)))
+        && !dependencies.holds().isHeld(alert)
+        && routing.routes(alert).stream().allMatch(route -> route.groupWait().compareTo(age) < 0);
   }
 
   /// Takes the incidents that a rewind has found, oldest first for each alert.

@@ -884,6 +884,26 @@ final class MissedIncidentsTest {
     }
   }
 
+  /// After downtime, each rule group sends the alerts that it has found when it has caught up.
+  @ParameterizedTest
+  @CsvSource({"1, true, ''", "3, true, ''", "3, false, Host 50"})
+  void anAlertThatIsFoundLateWaitsForItsInhibitor(int size, boolean inhibited, String page) {
+    List<Member> members = IntStream.range(0, size).mapToObj(i -> start("m" + i)).toList();
+    advanceTo(200);
+
+    foundLate(members.getLast(), "Host", 50);
+    send(members.getLast(), firing("Host", 50));
+    world.advance(2);
+    if (inhibited) {
+      foundLate(members.getFirst(), "Site", 40);
+      send(members.getFirst(), firing("Site", 40));
+    }
+    world.advance(1);
+    assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(page);
+    world.advance(60);
+    assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(page);
+  }
+
   @Test
   void oneThatWaitsForItsEarlierIncidentsIsJudgedAfterThem() {
     Member a = start("a");

@@ -143,9 +143,10 @@ public final class BacklogSequencer {
 
   private boolean isReady(BacklogEntry entry, Duration waited) {
     Alert alert = entry.alert();
-    if (entry.isMissed()
-        && dependencies.routing().get().canBeInhibited(alert)
-        && !hasPassed(later(entry.since(), startedAt), TIMING.sourceWait())) {
+    // An alert that still fires must be stored before `Rechecks` has it judged by its past.
+    Duration sourceWait = TIMING.sourceWait().dividedBy(entry.isMissed() ? 1 : 2);
+    if (dependencies.routing().get().canBeInhibited(alert)
+        && !hasPassed(later(entry.since(), startedAt), sourceWait)) {
       return false;
     }
     return stored(entry).filter(this::isFiring).isPresent()
@@ -284,9 +285,7 @@ public final class BacklogSequencer {
   private void release(BacklogEntry held) {
     Alert alert = held.alert();
     Alert firing = isFiring(alert) ? alert : alert.endingAt(now().plus(TIMING.expiry()));
-    dependencies
-        .writer()
-        .replace(firing.heardAt(now()), "after the earlier incidents of a backlog");
+    dependencies.writer().replace(firing.heardAt(now()), "after the rest of a backlog");
     finish(held);
   }
 

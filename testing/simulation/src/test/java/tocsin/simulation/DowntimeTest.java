@@ -47,9 +47,9 @@ final class DowntimeTest {
         .containsOnly("SiteDown");
   }
 
-  /// A known limit: the target is sent first, and one that is older than `group_wait` does not wait
-  /// for its inhibitor. Which seeds show that changes with the order of events, so the search
-  /// starts at the last one that did.
+  /// A known limit: a target that begins in the first current evaluation is not found late, so it
+  /// waits for its inhibitor only if `group_wait` outlasts the settle time. Which seeds show that
+  /// changes with the order of events, so the search starts at the last one that did.
   @Test
   void anInhibitorCanComeTooLateUnlessItsRuleIsFirst() {
     String targetFirst = RULES.formatted(TARGET, SOURCE);
