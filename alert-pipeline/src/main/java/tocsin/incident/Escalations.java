@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
+import tocsin.cluster.ClusterView;
 import tocsin.duration.Instants;
 import tocsin.incident.JoiningAlerts.Joining;
 import tocsin.incident.continuity.NewIncident;
@@ -87,18 +88,19 @@ public final class Escalations {
     @Nullable Timer timer;
   }
 
-  /// Escalations over the map of this member.
+  /// @param silencedSince whether a silence has matched an alert at any time from an instant on
   public Escalations(
       ReplicatedMap<IncidentKey, Incident> map,
       Acknowledgements acks,
       Rosters rosters,
       ReceiverGraph reach,
-      EventLoop loop) {
+      EventLoop loop,
+      ClusterView peers,
+      BiPredicate<Alert, Instant> silencedSince) {
     this.reach = reach;
-
     this.acks = acks;
     this.loop = loop;
-    this.timers = new StepTimers(map, acks, loop, this::arm);
+    this.timers = new StepTimers(map, acks, loop, peers, silencedSince, this::arm);
     acks.listen((alert, _) -> note(changedAlerts, alert));
     rosters.listen(schedule -> note(changedSchedules, schedule));
   }

@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import tocsin.alert.Alert;
+import tocsin.cluster.ClusterView;
 import tocsin.duration.Instants;
 import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
@@ -36,6 +38,8 @@ final class StepTimers {
   private final ReplicatedMap<IncidentKey, Incident> map;
   private final Acknowledgements acks;
   private final EventLoop loop;
+  private final ClusterView peers;
+  private final BiPredicate<Alert, Instant> silencedSince;
   private final Consumer<IncidentKey> listener;
 
   /// The groups that had a timer for an alert at the last reload, until the alert is flushed.
@@ -54,10 +58,14 @@ final class StepTimers {
       ReplicatedMap<IncidentKey, Incident> map,
       Acknowledgements acks,
       EventLoop loop,
+      ClusterView peers,
+      BiPredicate<Alert, Instant> silencedSince,
       Consumer<IncidentKey> listener) {
     this.map = map;
     this.acks = acks;
     this.loop = loop;
+    this.peers = peers;
+    this.silencedSince = silencedSince;
     this.listener = listener;
     map.watch(this::changed);
   }
@@ -208,34 +216,46 @@ final class StepTimers {
         .ifPresent(known -> map.put(key, known.without(alerts)));
   }
 
-  /// A member that flushes before it has received the entry writes later starts, and they win the
-  /// merge. Those who know the earlier ones write them back.
+  /// Of two starts of an alert, the earlier is right, unless a silence has stopped it. The newest
+  /// write wins the merge, so a member that knows the other start writes it back: an earlier one at
+  /// any time, and a later one when it meets its peers again.
   private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {
-    var earlier = new HashMap<Fingerprint, Instant>();
-    Map<Fingerprint, Instant> known = before.map(Incident::since).orElse(Map.of());
-    after
-        .map(Incident::since)
-        .orElse(Map.of())
-        .forEach((id, since) -> {
-          Instant first = known.get(id);
-          if (first != null && first.plus(PUNCTUAL).isBefore(since) && hasStartedBy(id, first)) {
-            earlier.put(id, first);
-          }
-        });
-    // A member that has been away may have missed a silence, after which the later start is
-    // right.
-    if (earlier.isEmpty() || !isOpen) {
+    var rivals = new HashMap<>(before.orElse(Incident.NEW).since());
+    Map<Fingerprint, Instant> written = after.orElse(Incident.NEW).since();
+    rivals.entrySet().removeIf(own -> !isRival(own.getKey(), own.getValue(), written));
+    // A member that has been down may have missed an inhibition too.
+    if (rivals.isEmpty() || !isOpen) {
       listener.accept(key);
+    } else {
+      loop.after(Duration.ZERO, () -> choose(key, rivals));
+    }
+  }
+
+  private boolean isRival(Fingerprint id, Instant own, Map<Fingerprint, Instant> written) {
+    Instant other = written.getOrDefault(id, own);
+    return (own.plus(PUNCTUAL).isBefore(other) || (other.isBefore(own) && !peers.isInformed()))
+        && hasStartedBy(id, Instants.earlier(own, other));
+  }
+
+  /// Waits for the state of the peers, whose silences may arrive after their timers.
+  private void choose(IncidentKey key, Map<Fingerprint, Instant> rivals) {
+    if (!peers.isInformed()) {
+      loop.after(PUNCTUAL, () -> choose(key, rivals));
       return;
     }
-    loop.after(
-        Duration.ZERO,
-        () ->
-            map.get(key)
-                .ifPresent(incident -> {
-                  var restored = new HashMap<>(incident.since());
-                  earlier.forEach(restored::replace);
-                  map.put(key, new Incident(restored, incident.at()));
-                }));
+    Incident incident = map.get(key).orElse(Incident.NEW);
+    var since = new HashMap<>(incident.since());
+    since.replaceAll((id, stored) -> {
+      Instant rival = rivals.getOrDefault(id, stored);
+      Instant earlier = Instants.earlier(stored, rival);
+      boolean stopped =
+          acks.alert(id).filter(each -> silencedSince.test(each, earlier)).isPresent();
+      return stopped ? Instants.later(stored, rival) : earlier;
+    });
+    if (since.equals(incident.since())) {
+      listener.accept(key);
+    } else {
+      map.put(key, new Incident(since, incident.at()));
+    }
   }
 }

@@ -167,7 +167,15 @@ public final class AlertPipeline {
     log = newLog(maps, settings, registry);
     acks = new Acknowledgements(maps.acks(), loop, alerts::get, recorder);
     rosters = new Rosters(maps.overrides(), loop::now, dependencies.ids());
-    escalations = new Escalations(maps.incidents(), acks, rosters, newReach(), loop);
+    escalations =
+        new Escalations(
+            maps.incidents(),
+            acks,
+            rosters,
+            newReach(),
+            loop,
+            dependencies.peers(),
+            (alert, since) -> !silences.during(alert.labels(), since, loop.now()).isEmpty());
     responders =
         new Responders(
             new Responders.Dependencies(
