@@ -24,7 +24,6 @@ import tocsin.notify.lease.LeaseResult;
 import tocsin.notify.lease.PeerWait;
 import tocsin.notify.lease.PeerWaitPolicy;
 import tocsin.replica.ReplicatedMap;
-import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
 import tocsin.replica.WriteResult;
 
@@ -52,9 +51,6 @@ final class SendLeases {
   /// attempt, whose outcome it will learn.
   private final Map<LogKey, Set<Fingerprint>> inherited = new HashMap<>();
 
-  /// The keys whose last request lost to a peer's, with the notification log's stamp at that time.
-  private final Map<LogKey, Optional<Stamp>> lost = new HashMap<>();
-
   SendLeases(
       ReplicatedMap<LogKey, Claim> map,
       NotificationLog log,
@@ -69,7 +65,6 @@ final class SendLeases {
     map.watch((key, _, after) -> {
       if (after.isEmpty()) {
         inherited.remove(key);
-        lost.remove(key);
       }
     });
   }
@@ -159,8 +154,7 @@ final class SendLeases {
   private Optional<PeerWait.LeaseHeld> held(LogKey key, Claim lease) {
     Instant until = lease.until();
     if (unrecorded(key).isPresent() && isSlow()) {
-      Duration roundTrip = peers.lag(lease.holder()).plus(peers.backlog());
-      until = until.plus(roundTrip.multipliedBy(roundTripsToWait(key)));
+      until = until.plus(timeToRecord(lease.holder()));
     }
     if (!until.isAfter(loop.now()) || Instants.isFromFuture(lease.until(), loop.now())) {
       return Optional.empty();
@@ -168,11 +162,13 @@ final class SendLeases {
     return Optional.of(new PeerWait.LeaseHeld(lease.holder(), until));
   }
 
-  /// Two slow members that wait equally long can each take the lease before the other has read its
-  /// replies, again and again. So after a loss, a member waits the longer the later its turn is.
-  private long roundTripsToWait(LogKey key) {
-    boolean lostSinceLastEntry = log.stamp(key).equals(lost.get(key));
-    return ROUND_TRIPS_TO_RECORD * (lostSinceLastEntry ? 1L + 2L * rank(key) : 1L);
+  /// How long a holder may still wait for its replies, which a takeover would start again. One that
+  /// is far behind has acknowledged nothing recently, and so shows no lag.
+  private Duration timeToRecord(String holder) {
+    Duration longest = timing.peerTimeout().multipliedBy(PEER_TIMEOUTS_WHEN_SLOW);
+    Duration lag = peers.lag(holder).isZero() ? longest : peers.lag(holder);
+    Duration roundTrips = lag.plus(peers.backlog()).multipliedBy(ROUND_TRIPS_TO_RECORD);
+    return Collections.min(List.of(roundTrips, longest.plus(peers.backlog())));
   }
 
   /// How long a lease request waits for slow peers. Two members send the same notification only if
@@ -244,10 +240,8 @@ final class SendLeases {
     // If the winner has left since, others may have lost to it too, so all must ask again.
     Optional<Claim> winner = map.get(key).filter(lease -> !isOwn(lease));
     if (winner.isPresent()) {
-      lost.put(key, log.stamp(key));
       return new LeaseResult.HeldByPeer(winner.get().holder());
     }
-    lost.remove(key);
     return switch (written) {
       case WriteResult.Replicated _ -> new LeaseResult.Granted();
       case WriteResult.LocalOnly(var reason) ->

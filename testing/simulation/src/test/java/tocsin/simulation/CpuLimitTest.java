@@ -155,8 +155,8 @@ final class CpuLimitTest {
   }
 
   /// With one slow member, its peers send after one peer timeout and its reply. In the last row all
-  /// fall minutes behind, and may repeat 5 % of the 260 pages, as `RELIABILITY.md` warns. Of its
-  /// first eight seeds, 2 and 6 exceed the delay: see `rare-faults.md`.
+  /// fall minutes behind, and may repeat 5 % of the 260 pages, as `RELIABILITY.md` warns. Some
+  /// further seeds exceed that share or the delay: see `rare-faults.md`.
   @ParameterizedTest
   @CsvSource({"c, 10, 21, 0", "c, 30, 21, 0", "abc, 10, 90, 0", "abc, 14, 360, 13"})
   void aStormAndAMemberWithAnEmptyDiskRepeatNoPage(
