@@ -16,6 +16,7 @@
     <dependency><groupId>io.tocsin</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>replay</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>services</artifactId></dependency>
+    <dependency><groupId>io.tocsin</groupId><artifactId>member</artifactId></dependency>
     <!-- Dropwizard's command line, YAML configuration, JMX reporter and setuid support are not used. -->
     <dependency>
       <groupId>io.dropwizard</groupId><artifactId>dropwizard-core</artifactId>
@@ -39,7 +40,6 @@
     <dependency><groupId>io.airlift</groupId><artifactId>aircompressor-v3</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.tocsin</groupId><artifactId>storage-adapter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.tocsin</groupId><artifactId>http-client</artifactId><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 

@@ -23,9 +23,9 @@ import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Responders;
 import tocsin.receipt.Replies;
 import tocsin.server.api.tocsin.AckService;
-import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.environment.LoopCalls;
 
 /// Implements the acknowledgement API on the pipeline's loop. An alert outside the scope of the
 /// request looks as if it were not firing.

@@ -43,9 +43,11 @@ import tocsin.pipeline.AlertView;
 import tocsin.pipeline.Views;
 import tocsin.receipt.FollowUp;
 import tocsin.receipt.Ticket;
-import tocsin.server.api.scopes.TeamRouting;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.member.alerts.PipelinePart;
+import tocsin.server.member.services.HistoryPart;
+import tocsin.server.member.services.TeamRouting;
+import tocsin.server.member.services.TestMessage;
 import tocsin.template.TemplateData;
 
 /// Implements the outbox API on the pipeline's loop. Test notifications are sent on the caller's

@@ -20,14 +20,12 @@ import tocsin.pipeline.SilenceAutomation;
 import tocsin.promql.parse.Parser;
 import tocsin.server.adapters.ClusterStatuses;
 import tocsin.server.adapters.ConsolePart;
-import tocsin.server.adapters.HistoryPart;
 import tocsin.server.adapters.LoadedRuleSource;
 import tocsin.server.adapters.MemberReplayFactory;
 import tocsin.server.adapters.MemberRuleStatus;
 import tocsin.server.adapters.MemberTrials;
 import tocsin.server.adapters.PipelineAckService;
 import tocsin.server.adapters.PipelineAlerting;
-import tocsin.server.adapters.PipelineExplainSource;
 import tocsin.server.adapters.PipelineOutboxService;
 import tocsin.server.adapters.RefusedRequests;
 import tocsin.server.adapters.RequestExplainSource;
@@ -76,7 +74,6 @@ import tocsin.server.api.prometheus.WriteResource;
 import tocsin.server.api.scopes.ScopedAlerting;
 import tocsin.server.api.scopes.ScopedOutbox;
 import tocsin.server.api.scopes.ScopedSilences;
-import tocsin.server.api.scopes.TeamRouting;
 import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.PolicyResource;
@@ -120,8 +117,12 @@ import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
 import tocsin.server.http.Errors;
 import tocsin.server.http.MetricsPage;
+import tocsin.server.http.RequestScope;
 import tocsin.server.member.Member;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.services.HistoryPart;
+import tocsin.server.member.services.PipelineExplainSource;
+import tocsin.server.member.services.TeamRouting;
 import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.RunbooksMetric;
@@ -487,7 +488,7 @@ record HttpRoutes(
         new RuleLinkQueries(storages.consoleQueries(), ruleStatus()),
         explainService(),
         acks(),
-        routing()::visibleRoot,
+        () -> routing().visibleRoot(RequestScope.current()),
         () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
         outbox,
         new MatcherParser(options.matchers(), "ui")::list,

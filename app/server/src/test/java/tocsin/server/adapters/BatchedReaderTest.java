@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tocsin.loop.LoopThread;
+import tocsin.server.member.services.BatchedReader;
 
 class BatchedReaderTest {
   private final LoopThread loop = new LoopThread("test", 100);

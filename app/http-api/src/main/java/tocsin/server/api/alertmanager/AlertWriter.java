@@ -14,6 +14,7 @@ import tocsin.labels.Labels;
 import tocsin.server.api.alertmanager.Alerting.AlertView;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.alertmanager.Alerting.Status;
+import tocsin.server.member.services.BatchedList;
 
 /// Streams lists of alerts and groups as the pipeline produces them.
 final class AlertWriter {

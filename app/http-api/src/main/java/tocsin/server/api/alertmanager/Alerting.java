@@ -11,6 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.reason.Reason;
+import tocsin.server.member.services.BatchedList;
 
 /// The pipeline operations that the API needs. Methods that throw InterruptedException wait for the
 /// pipeline's loop. Results are immutable.

@@ -12,7 +12,7 @@ import tocsin.events.Events;
 import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.server.api.alertmanager.AlertBounds;
-import tocsin.server.api.tocsin.LoopCalls;
+import tocsin.server.member.environment.LoopCalls;
 
 /// Finds the sender of a request, and passes its events to the pipeline.
 ///

@@ -14,8 +14,12 @@ import tocsin.quota.Limit;
 import tocsin.reason.Reason;
 import tocsin.server.api.alertmanager.AlertFilter;
 import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.BatchedList;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.BatchedList;
+import tocsin.server.member.services.ScopeMatchers;
+import tocsin.server.member.services.TeamRouting;
+import tocsin.server.member.services.VisibleConfiguration;
+import tocsin.server.member.services.VisibleRouting;
 import tocsin.server.teams.TeamQuotas;
 
 /// Confines alerts, silences, receivers and the configuration. A silence that is wider than the

@@ -14,6 +14,8 @@ import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.TeamRouting;
+import tocsin.server.member.services.VisibleRouting;
 import tocsin.template.TemplateData;
 
 /// Confines the outbox, receiver health, test notifications and template previews. A group that can

@@ -13,6 +13,7 @@ import tocsin.labels.Quoting;
 import tocsin.labels.Scope;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.ScopeMatchers;
 import tocsin.silence.RecurringEntry;
 import tocsin.silence.RecurringSilence;
 import tocsin.silence.SilenceSettings;

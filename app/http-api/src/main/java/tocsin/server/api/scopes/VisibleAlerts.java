@@ -14,7 +14,8 @@ import tocsin.server.api.alertmanager.Alerting.AlertView;
 import tocsin.server.api.alertmanager.Alerting.GroupView;
 import tocsin.server.api.alertmanager.Alerting.ReceiverView;
 import tocsin.server.api.alertmanager.Alerting.Status;
-import tocsin.server.api.alertmanager.BatchedList;
+import tocsin.server.member.services.BatchedList;
+import tocsin.server.member.services.VisibleRouting;
 
 /// The alerts and groups of one scope, without what they would reveal of other teams.
 final class VisibleAlerts {

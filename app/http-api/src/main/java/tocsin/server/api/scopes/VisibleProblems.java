@@ -11,8 +11,10 @@ import tocsin.problem.Absence;
 import tocsin.problem.ListedProblem;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
-import tocsin.server.api.tocsin.LoopCalls;
 import tocsin.server.api.tocsin.ProblemService;
+import tocsin.server.member.environment.LoopCalls;
+import tocsin.server.member.services.TeamRouting;
+import tocsin.server.member.services.VisibleRouting;
 
 /// The problems that a scope sees: those with its label, and those of the receivers that only its
 /// alerts reach.

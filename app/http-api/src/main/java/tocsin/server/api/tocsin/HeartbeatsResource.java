@@ -23,6 +23,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.responses.HeartbeatResponse;
 import tocsin.server.responses.NameResponse;
 

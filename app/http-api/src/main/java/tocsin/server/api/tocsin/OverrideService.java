@@ -12,6 +12,7 @@ import tocsin.oncall.Roster;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.responses.ShiftChangesResponse;
 
 /// Adds overrides for the API and the console, in the scope of the request. Methods block, and

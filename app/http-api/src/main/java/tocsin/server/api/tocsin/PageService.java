@@ -19,6 +19,7 @@ import tocsin.pipeline.Handoffs;
 import tocsin.pipeline.PagesByHand;
 import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.environment.LoopCalls;
 
 /// Pages by hand and open groups, in the scope of the request. Methods block.
 ///

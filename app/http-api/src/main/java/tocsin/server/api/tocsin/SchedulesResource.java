@@ -33,6 +33,7 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.responses.IdResponse;
 import tocsin.server.responses.OpenGroupResponse;
 import tocsin.server.responses.OverrideResponse;

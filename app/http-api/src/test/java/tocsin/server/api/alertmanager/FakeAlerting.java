@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.server.member.services.BatchedList;
 
 /// An in-memory pipeline for API tests.
 public final class FakeAlerting implements Alerting {

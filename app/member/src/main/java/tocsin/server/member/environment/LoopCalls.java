@@ -1,4 +1,4 @@
-package tocsin.server.api.tocsin;
+package tocsin.server.member.environment;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,4 +1,4 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -8,8 +8,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import tocsin.loop.EventLoop;
 import tocsin.loop.Slices;
-import tocsin.server.api.alertmanager.BatchedList;
-import tocsin.server.api.tocsin.LoopCalls;
+import tocsin.server.member.environment.LoopCalls;
 
 /// Reads a long list from a loop in batches, so that other tasks run in between. It prefetches one
 /// batch, so a slow client holds little memory.
@@ -17,7 +16,7 @@ import tocsin.server.api.tocsin.LoopCalls;
 /// @param <Q> a key
 /// @param <A> its state on the loop
 /// @param <V> its view
-final class BatchedReader<Q, A, V> implements BatchedList<V> {
+public final class BatchedReader<Q, A, V> implements BatchedList<V> {
   private final EventLoop loop;
   private final Iterator<List<Q>> questions;
   private final Function<List<Q>, List<A>> onLoop;
@@ -28,7 +27,7 @@ final class BatchedReader<Q, A, V> implements BatchedList<V> {
   ///
   /// @param onLoop runs on the loop, and may omit items
   /// @param shown runs on the reading thread
-  BatchedReader(
+  public BatchedReader(
       EventLoop loop,
       List<List<Q>> questions,
       Function<List<Q>, List<A>> onLoop,

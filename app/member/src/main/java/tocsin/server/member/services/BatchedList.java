@@ -1,4 +1,4 @@
-package tocsin.server.api.alertmanager;
+package tocsin.server.member.services;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -21,10 +21,10 @@ import tocsin.routing.Route;
 /// amtool and Grafana parse the first YAML document as an `alertmanager.yml`. Unless the scope has
 /// just one, that is the visible routing tree with the names that it refers to. The configuration
 /// of the scope's teams follows.
-final class VisibleConfiguration {
+public final class VisibleConfiguration {
   private VisibleConfiguration() {}
 
-  static String print(VisibleRouting routing) {
+  public static String print(VisibleRouting routing) {
     List<RoutingFragment> own = routing.fragments();
     if (own.size() == 1 && own.getFirst().source().standalone()) {
       return own.getFirst().printed();

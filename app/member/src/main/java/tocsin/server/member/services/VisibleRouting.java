@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +17,7 @@ import tocsin.server.teams.TeamConfigs;
 /// It sees its own, and those of the server's routes that its alerts can take. It sees nothing that
 /// another team has configured. A receiver of the server that only this scope's alerts can reach is
 /// dedicated to it, so it also sees that receiver's health and outbox.
-final class VisibleRouting {
+public final class VisibleRouting {
   private final Scope scope;
   private final List<RoutingFragment> own;
   private final Set<String> ownReceivers = new HashSet<>();
@@ -34,7 +34,7 @@ final class VisibleRouting {
 
   private final RouteSpec tree;
 
-  VisibleRouting(Scope scope, Route root, TeamConfigs.InForce teams) {
+  public VisibleRouting(Scope scope, Route root, TeamConfigs.InForce teams) {
     this.scope = scope;
     own = teams.fragments(scope);
     own.forEach(fragment -> fragment.receivers().forEach(each -> ownReceivers.add(each.name())));
@@ -94,45 +94,45 @@ final class VisibleRouting {
         children);
   }
 
-  Route tree() {
+  public Route tree() {
     return Route.tree(tree);
   }
 
   /// The routing that the scope's teams have configured.
-  List<RoutingFragment> fragments() {
+  public List<RoutingFragment> fragments() {
     return own;
   }
 
   /// Whether one of the scope's teams has configured a receiver.
-  boolean owns(String receiver) {
+  public boolean owns(String receiver) {
     return ownReceivers.contains(receiver);
   }
 
-  boolean isForeign(String receiver) {
+  public boolean isForeign(String receiver) {
     return foreignReceivers.contains(receiver);
   }
 
-  boolean isForeignInterval(String name) {
+  public boolean isForeignInterval(String name) {
     return foreignIntervals.contains(name);
   }
 
   /// Whether a receiver is the scope's own, or its alerts can reach it.
-  boolean lists(String receiver) {
+  public boolean lists(String receiver) {
     return owns(receiver) || reached.contains(receiver);
   }
 
   /// Whether a receiver is the scope's own, or dedicated to it.
-  boolean monitors(String receiver) {
+  public boolean monitors(String receiver) {
     return owns(receiver) || (reached.contains(receiver) && !shared.contains(receiver));
   }
 
   /// Whether a group can hold only this scope's alerts.
-  boolean confinesGroup(String groupKey) {
+  public boolean confinesGroup(String groupKey) {
     return confinedKeys.stream().anyMatch(groupKey::startsWith);
   }
 
   /// Whether a key names only this scope's groups. Routes with different receivers can share one.
-  boolean previewsGroup(String groupKey) {
+  public boolean previewsGroup(String groupKey) {
     return confinesGroup(groupKey) && foreignKeys.stream().noneMatch(groupKey::startsWith);
   }
 }

@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import com.google.common.base.Suppliers;
 import java.time.Duration;
@@ -14,18 +14,17 @@ import tocsin.labels.Labels;
 import tocsin.labels.Scope;
 import tocsin.notify.Receiver;
 import tocsin.routing.Route;
-import tocsin.server.http.RequestScope;
 import tocsin.server.teams.TeamConfigs;
 
 /// The routing tree in force, and which team owns each part of it.
 public record TeamRouting(Supplier<Route> root, Supplier<TeamConfigs.InForce> teams) {
 
-  /// The routing tree as the current request sees it.
-  public Route visibleRoot() {
-    return RequestScope.current().map(scope -> visibleTo(scope).tree()).orElseGet(root);
+  /// The routing tree as a scope sees it.
+  public Route visibleRoot(Optional<Scope> scope) {
+    return scope.map(own -> visibleTo(own).tree()).orElseGet(root);
   }
 
-  VisibleRouting visibleTo(Scope scope) {
+  public VisibleRouting visibleTo(Scope scope) {
     return new VisibleRouting(scope, root.get(), teams.get());
   }
 
@@ -51,7 +50,7 @@ public record TeamRouting(Supplier<Route> root, Supplier<TeamConfigs.InForce> te
 
   /// The `resolve_timeout` of each alert, for one request. It is the fallback unless the alert's
   /// tenant has its own.
-  Function<Labels, Duration> resolveTimeouts(Duration fallback) {
+  public Function<Labels, Duration> resolveTimeouts(Duration fallback) {
     Supplier<List<RoutingFragment>> tenants =
         Suppliers.memoize(() ->
             teams.get().fragments().stream()

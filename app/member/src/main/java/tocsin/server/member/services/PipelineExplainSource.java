@@ -1,4 +1,4 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import java.time.Instant;
 import java.util.List;

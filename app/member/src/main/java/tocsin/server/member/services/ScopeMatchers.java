@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ public final class ScopeMatchers {
   }
 
   /// The teams of a scope whose alerts the matchers can match.
-  static List<String> teams(Scope scope, List<Matcher> matchers) {
+  public static List<String> teams(Scope scope, List<Matcher> matchers) {
     return scope.values().stream()
         .filter(team ->
             matchers.stream()
@@ -27,7 +27,7 @@ public final class ScopeMatchers {
 
   /// Why a caller with a scope cannot silence with these matchers, if so. The scope's matcher must
   /// not turn a list that is invalid without it into a silence of the whole team.
-  static Optional<String> problem(Scope scope, List<Matcher> matchers) {
+  public static Optional<String> problem(Scope scope, List<Matcher> matchers) {
     if (matchers.stream().allMatch(ScopeMatchers::matchesEmpty)) {
       return Optional.of("at least one matcher must not match the empty string");
     }

@@ -1,4 +1,4 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +15,6 @@ import tocsin.history.HistoryReplication;
 import tocsin.notify.Destination;
 import tocsin.outbox.Health;
 import tocsin.server.member.cluster.MeshPart;
-import tocsin.server.ui.page.Phrases;
 
 /// Reads the alert history of the whole cluster.
 ///
@@ -26,12 +25,12 @@ public record HistoryPart(
   /// How long a query waits for the peers' latest events before it answers without them.
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-  EventStore store() {
+  public EventStore store() {
     return disk.store();
   }
 
   /// Brings the store up to date, and returns the reasons that it may not be.
-  List<String> synchronize() throws InterruptedException {
+  public List<String> synchronize() throws InterruptedException {
     var warnings = new ArrayList<String>();
     if (!disk.flush()) {
       warnings.add("This member has not stored its latest events yet");
@@ -57,7 +56,8 @@ public record HistoryPart(
     if (mesh.unreachablePeers() > 0) {
       warnings.add(
           "The latest events of "
-              + Phrases.count(mesh.unreachablePeers(), "unreachable member")
+              + mesh.unreachablePeers()
+              + (mesh.unreachablePeers() == 1 ? " unreachable member" : " unreachable members")
               + " may be missing");
     }
     return warnings;
@@ -66,7 +66,7 @@ public record HistoryPart(
   /// Adds the results of other members' attempts to this member's view of a destination.
   ///
   /// @param outboxAttempts the failed attempts of its undelivered notifications
-  Destination withClusterHealth(Destination local, long outboxAttempts) {
+  public Destination withClusterHealth(Destination local, long outboxAttempts) {
     return store()
         .deliveries()
         .of(local.place().toString())

@@ -1,4 +1,4 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,18 +10,19 @@ import tocsin.notify.Notification;
 
 /// A test notification. It is clearly marked and has its own group, so it cannot affect a real
 /// incident.
-final class TestMessage {
+public final class TestMessage {
   private static final String REASON = "test";
 
   private TestMessage() {}
 
-  static Notification firing(String receiver, Instant now) {
+  public static Notification firing(String receiver, Instant now) {
     Alert alert = alert(receiver, now, now.plus(Duration.ofMinutes(5)));
     return message(receiver, alert, now, Map.of());
   }
 
   /// Its resolved notification.
-  static Notification resolved(String receiver, Instant now, Map<String, String> receiverData) {
+  public static Notification resolved(
+      String receiver, Instant now, Map<String, String> receiverData) {
     return message(receiver, alert(receiver, now, now), now, receiverData);
   }
 
