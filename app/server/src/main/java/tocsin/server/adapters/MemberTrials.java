@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import tocsin.metering.RequestMemory;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.api.prometheus.MetadataSource;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.explain.RuleSource;
 import tocsin.server.http.RequestScope;
@@ -23,18 +22,17 @@ import tocsin.server.rulecheck.AlertRouting;
 import tocsin.server.rulecheck.CheckTarget;
 import tocsin.server.rulecheck.RuleChecker;
 import tocsin.server.ui.editor.Trials;
+import tocsin.storage.ingest.Metadata;
 
 /// Checks and replays the editor's drafts, with this member's storages and routing.
 public record MemberTrials(
-    ActiveConfiguration config,
-    RuleSource data,
-    MetadataSource metadata,
-    MemberReplayFactory replays)
+    ActiveConfiguration config, RuleSource data, Metadata metadata, MemberReplayFactory replays)
     implements Trials {
   @Override
   public RuleChecker checker(RuleGroupSpec group) {
     Instant now = Instant.now();
-    Map<String, List<MetadataSource.Description>> described = metadata.all();
+    Map<String, List<Metadata.Description>> described =
+        RequestScope.current().map(metadata::all).orElseGet(metadata::all);
     var target =
         new CheckTarget() {
           @Override
@@ -45,7 +43,7 @@ public record MemberTrials(
           @Override
           public Set<String> types(String metric) {
             return described.getOrDefault(metric, List.of()).stream()
-                .map(MetadataSource.Description::type)
+                .map(Metadata.Description::type)
                 .collect(Collectors.toSet());
           }
         };

@@ -29,8 +29,6 @@ import tocsin.server.adapters.PipelineAlerting;
 import tocsin.server.adapters.PipelineOutboxService;
 import tocsin.server.adapters.RefusedRequests;
 import tocsin.server.adapters.RequestExplainSource;
-import tocsin.server.adapters.SampleReads;
-import tocsin.server.adapters.SampleWrites;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.Alerting;
@@ -120,6 +118,7 @@ import tocsin.server.http.MetricsPage;
 import tocsin.server.http.RequestScope;
 import tocsin.server.member.Member;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.samples.SampleIngestion;
 import tocsin.server.member.services.HistoryPart;
 import tocsin.server.member.services.PipelineExplainSource;
 import tocsin.server.member.services.TeamRouting;
@@ -145,6 +144,7 @@ import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
 import tocsin.server.ui.status.Received;
+import tocsin.storage.local.LocalStore;
 import tocsin.storage.replication.ReplicationStatus;
 import tocsin.version.Version;
 
@@ -291,10 +291,6 @@ record HttpRoutes(
     return new HistoryPart(stored.disk(), stored.replication(), member.mesh());
   }
 
-  private SampleReads reads() {
-    return new SampleReads(member.store().store(), member.store().metadata(), member.clock());
-  }
-
   private SilenceService silences() {
     SilenceAutomation automation = member.silences().automation();
     return new LoopSilenceService(
@@ -397,14 +393,15 @@ record HttpRoutes(
   private List<Object> prometheusApi(Forwarding forwarding) {
     var queries =
         new QueryHandlers(storages.engine(), forwarding::forward, clients, member.clock());
-    var writes = new SampleWrites(member.ingestion(), member.store().store());
+    LocalStore store = member.store().store();
+    SampleIngestion ingestion = member.ingestion();
     var process =
         new ProcessView(
             Version.PROMETHEUS,
             started,
             options.flags(),
             () -> member.config().current().ruleEngineYaml(),
-            member.store().store().retention()::time,
+            store.retention()::time,
             new GaugeReading(registry)::value);
     var messages = new MessageMemory(budget, registry);
     return List.of(
@@ -412,33 +409,27 @@ record HttpRoutes(
         queries.rangeHandler(),
         new FormatResource(storages.queries()::parse),
         new ParseResource(storages.queries()::parse),
-        new SeriesResource(storages.source(), Parser::selector, reads().descriptions()),
-        new ExemplarsResource(reads().exemplars(), storages.queries()::parse),
+        new SeriesResource(storages.source(), Parser::selector, member.store().metadata()),
+        new ExemplarsResource(store, storages.queries()::parse),
         new RulesResource(member.rules()::groups, Parser::selector),
-        new WriteResource(writes.remoteWrite(), messages),
-        new OtlpResource(writes.otlp(), messages),
-        new FederateResource(
-            reads()
-                .federation(
-                    () -> member.config().settings().externalLabels(), options.query().lookback()),
-            Parser::selector),
-        new BlocksResource(reads()::blocks),
-        new ReadResource(
-            reads().remoteRead(() -> member.config().settings().externalLabels()), messages),
-        new AdminResource(
-            options.web().adminApi() ? Optional.of(writes) : Optional.empty(), Parser::selector),
+        new WriteResource(ingestion.remoteWrite(), messages),
+        new OtlpResource(ingestion.otlp(), messages),
+        new FederateResource(member, options.query().lookback(), Parser::selector),
+        new BlocksResource(store),
+        new ReadResource(store, () -> member.config().settings().externalLabels(), messages),
+        new AdminResource(store, ingestion, options.web().adminApi(), Parser::selector),
         new TargetsResource(alertmanagers::view),
         new FeaturesResource(
             storages.queries().language(),
             options.query().features(),
             options.web().adminApi(),
-            writes.otlp().isPresent()),
-        new PromStatusResource(process, member.store().store()::headSeries));
+            ingestion.otlp().isPresent()),
+        new PromStatusResource(process, store::headSeries));
   }
 
   private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
     var data = ruleSource();
-    var trials = new MemberTrials(member.config(), data, reads().descriptions(), making);
+    var trials = new MemberTrials(member.config(), data, member.store().metadata(), making);
     return configApi().map(configs -> new RuleEditor(configs, trials, replays));
   }
 

@@ -12,41 +12,51 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.samples.SampleIngestion;
+import tocsin.storage.local.LocalStore;
 
 /// `/admin/tsdb`: deletion and snapshots, behind `--web.enable-admin-api`.
 @Path("/api/v1/admin/tsdb")
 @RequiresRole(Role.ADMIN)
 @Scoped(Scoping.REFUSED)
 public final class AdminResource {
-  private final Optional<TsdbAdmin> storage;
+  private final LocalStore store;
+  private final SampleIngestion ingestion;
+  private final boolean enabled;
   private final Function<String, List<Matcher>> selectors;
 
   /// Creates the resource.
   ///
-  /// @param storage empty if the flag is not set
+  /// @param enabled whether the flag is set
   /// @param selectors parses a metric selector, or throws IllegalArgumentException
-  public AdminResource(Optional<TsdbAdmin> storage, Function<String, List<Matcher>> selectors) {
-    this.storage = storage;
+  public AdminResource(
+      LocalStore store,
+      SampleIngestion ingestion,
+      boolean enabled,
+      Function<String, List<Matcher>> selectors) {
+    this.store = store;
+    this.ingestion = ingestion;
+    this.enabled = enabled;
     this.selectors = selectors;
   }
 
-  private TsdbAdmin storage() {
-    return storage.orElseThrow(
-        () -> new PromException(PromException.Kind.UNAVAILABLE, "admin APIs disabled"));
+  private void requireEnabled() {
+    if (!enabled) {
+      throw new PromException(PromException.Kind.UNAVAILABLE, "admin APIs disabled");
+    }
   }
 
   /// Deletes samples.
   @POST
   @Path("delete_series")
   public Response delete(@Context UriInfo uri, InputStream form) throws IOException {
-    TsdbAdmin tsdb = storage();
+    requireEnabled();
     Parameters parameters = Parameters.of(uri, form);
     if (parameters.all("match[]").isEmpty()) {
       throw PromException.badData("no match[] parameter provided");
@@ -58,7 +68,7 @@ public final class AdminResource {
       all.add(matchers(text));
     }
     for (List<Matcher> matchers : all) {
-      done(() -> tsdb.delete(matchers, from, to));
+      done(() -> ingestion.delete(matchers, from, to));
     }
     return Response.noContent().build();
   }
@@ -82,8 +92,8 @@ public final class AdminResource {
   @POST
   @Path("clean_tombstones")
   public Response clean() {
-    TsdbAdmin tsdb = storage();
-    done(tsdb::cleanTombstones);
+    requireEnabled();
+    done(() -> store.cleanTombstones(Instant.now()));
     return Response.noContent().build();
   }
 
@@ -98,7 +108,7 @@ public final class AdminResource {
   @POST
   @Path("snapshot")
   public Response snapshot(@Context UriInfo uri, InputStream form) throws IOException {
-    TsdbAdmin tsdb = storage();
+    requireEnabled();
     String skip = Parameters.of(uri, form).text("skip_head");
     if (!skip.isEmpty() && !skip.matches("1|t|T|TRUE|true|True|0|f|F|FALSE|false|False")) {
       throw PromException.parameter(
@@ -106,7 +116,7 @@ public final class AdminResource {
     }
     boolean skips = skip.matches("1|t|T|TRUE|true|True");
     var name = new String[1];
-    done(() -> name[0] = tsdb.snapshot(!skips));
+    done(() -> name[0] = store.snapshot(!skips, Instant.now()));
     return Envelope.data(json -> JsonTree.write(json, Map.of("name", name[0])));
   }
 

@@ -11,30 +11,35 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.parse.ParseException;
 import tocsin.rules.promql.Selectors;
-import tocsin.server.api.prometheus.ExemplarSource.Exemplar;
-import tocsin.server.api.prometheus.ExemplarSource.OfSeries;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.storage.head.Exemplars.Exemplar;
+import tocsin.storage.head.Exemplars.OfSeries;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.match.ValueTest;
 
 /// `/query_exemplars`: the exemplars of the series that a query selects.
 @Path("/api/v1/query_exemplars")
 @Scoped(Scoping.CONFINED)
 public final class ExemplarsResource {
-  private final ExemplarSource source;
+  private final LocalStore store;
   private final Function<String, Expr> parser;
 
   /// Creates the resource.
   ///
   /// @param parser parses an expression, or throws [ParseException]
-  public ExemplarsResource(ExemplarSource source, Function<String, Expr> parser) {
-    this.source = source;
+  public ExemplarsResource(LocalStore store, Function<String, Expr> parser) {
+    this.store = store;
     this.parser = parser;
   }
 
@@ -70,7 +75,11 @@ public final class ExemplarsResource {
     if (selections.isEmpty()) {
       return Response.noContent().build();
     }
-    List<OfSeries> found = source.find(selections, from, to);
+    Optional<Scope> scope = RequestScope.current();
+    List<OfSeries> found =
+        store.exemplars().find(selections.stream().map(ValueTest::of).toList(), from, to).stream()
+            .filter(each -> scope.isEmpty() || scope.get().contains(each.series()))
+            .toList();
     return Envelope.data(json -> {
       json.writeStartArray();
       for (OfSeries series : found) {

@@ -7,30 +7,40 @@ import jakarta.ws.rs.QueryParam;
 import jakarta.ws.rs.core.HttpHeaders;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
 import java.util.zip.DeflaterOutputStream;
 import org.eclipse.jetty.http.QuotedQualityCSV;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Matcher;
+import tocsin.promql.ScopedSource;
 import tocsin.promql.source.SourceException;
 import tocsin.server.http.Compression;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.Member;
+import tocsin.storage.read.Exposition;
+import tocsin.storage.read.FederatedSample;
 
 /// `GET /federate`: the newest sample of each matching series, for a Prometheus to scrape.
 @Path("/federate")
 @Scoped(Scoping.CONFINED)
 public final class FederateResource {
-  private final Federation federation;
+  private final Member member;
+  private final Duration lookback;
   private final Function<String, List<Matcher>> selectors;
 
   /// Creates the resource.
   ///
+  /// @param lookback how old a series' newest sample may be
   /// @param selectors parses a metric selector, or throws IllegalArgumentException
-  public FederateResource(Federation federation, Function<String, List<Matcher>> selectors) {
-    this.federation = federation;
+  public FederateResource(
+      Member member, Duration lookback, Function<String, List<Matcher>> selectors) {
+    this.member = member;
+    this.lookback = lookback;
     this.selectors = selectors;
   }
 
@@ -44,7 +54,8 @@ public final class FederateResource {
     accepted.addValue(accept == null ? "" : accept);
     try {
       return respond(
-          federation.select(matches.stream().map(selectors).toList(), accepted.getValues()),
+          newest(matches.stream().map(selectors).toList()),
+          Exposition.negotiate(accepted.getValues()),
           PromConventions.encoding(encodings));
     } catch (IllegalArgumentException e) {
       return ErrorShape.plain(400, "invalid match[]: " + e.getMessage() + "\n", List.of());
@@ -53,16 +64,28 @@ public final class FederateResource {
     }
   }
 
-  private static Response respond(Federation.Page page, String encoding) {
+  private List<FederatedSample> newest(List<List<Matcher>> selections) throws SourceException {
+    long now = member.clock().millis();
+    return FederatedSample.select(
+        ScopedSource.of(member.store().store(), RequestScope.current()),
+        selections,
+        now - lookback.toMillis(),
+        now,
+        ListedSeries.MEMORY);
+  }
+
+  private Response respond(List<FederatedSample> samples, Exposition format, String encoding) {
+    StreamingOutput plain =
+        out -> format.write(samples, member.config().settings().externalLabels(), out);
     StreamingOutput compressed =
         out -> {
           try (DeflaterOutputStream packed = Compression.of(encoding, out)) {
-            page.body().writeTo(packed);
+            plain.write(packed);
           }
         };
-    StreamingOutput plain = page.body()::writeTo;
+
     return (encoding.isEmpty() ? Response.ok(plain) : Response.ok(compressed).encoding(encoding))
-        .header(HttpHeaders.CONTENT_TYPE, page.contentType())
+        .header(HttpHeaders.CONTENT_TYPE, format.contentType())
         .build();
   }
 }

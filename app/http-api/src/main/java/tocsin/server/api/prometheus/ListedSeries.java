@@ -7,12 +7,12 @@ import tocsin.promql.source.SourceException;
 import tocsin.server.http.ListingMemory;
 
 /// Selects series for a listing, within the request's memory.
-public final class ListedSeries implements CancellationCheck {
+final class ListedSeries implements CancellationCheck {
   /// A series in the selection and in the sorted result.
   private static final long SERIES_BYTES = 64;
 
   /// Reserves from the current request's memory.
-  public static final CancellationCheck MEMORY = new ListedSeries();
+  static final CancellationCheck MEMORY = new ListedSeries();
 
   private ListedSeries() {}
 

@@ -15,12 +15,16 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Role;
-import tocsin.server.api.prometheus.OtlpWrite.Encoding;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.otlp.OtlpJson;
+import tocsin.storage.otlp.OtlpOutcome;
+import tocsin.storage.otlp.OtlpReceiver;
 
 /// `POST /api/v1/otlp/v1/metrics`: OpenTelemetry metrics in protobuf or JSON. Rejected points are
 /// reported as a partial success.
@@ -30,11 +34,11 @@ public final class OtlpResource {
   private static final String PROTOBUF = "application/x-protobuf";
   private static final String JSON = "application/json";
 
-  private final Optional<OtlpWrite> storage;
+  private final Optional<OtlpReceiver> storage;
   private final MessageMemory memory;
 
   /// Creates the resource; `storage` is empty if the receiver is disabled.
-  public OtlpResource(Optional<OtlpWrite> storage, MessageMemory memory) {
+  public OtlpResource(Optional<OtlpReceiver> storage, MessageMemory memory) {
     this.storage = storage;
     this.memory = memory;
   }
@@ -56,29 +60,47 @@ public final class OtlpResource {
     if (!problem.isEmpty()) {
       return plain(400, problem);
     }
-    Encoding format = mediaType.equals(JSON) ? Encoding.JSON : Encoding.PROTOBUF;
+
     boolean gzip = sent.equals("gzip");
     try (MessageMemory.Lease lease = memory.lease()) {
       byte[] message = lease.read(gzip ? new GZIPInputStream(body) : body);
-      return answer(storage.get().write(format, message, lease::take), mediaType);
+      byte[] protobuf =
+          mediaType.equals(JSON) ? OtlpJson.toProtobuf(message, lease::take) : message;
+      return answer(storage.get().write(protobuf, RequestScope.current()), mediaType);
+    } catch (CorruptDataException e) {
+      return unreadable(String.valueOf(e.getMessage()), mediaType);
     } catch (BoundedInput.TooLong e) {
       return plain(413, String.valueOf(e.getMessage()));
     } catch (ZipException e) {
-      return answer(storage.get().unreadable(format, "gzip: " + e.getMessage()), mediaType);
+      return unreadable("gzip: " + e.getMessage(), mediaType);
     } catch (EOFException _) {
-      return answer(storage.get().unreadable(format, "the request body ends early"), mediaType);
+      return unreadable("the request body ends early", mediaType);
     }
   }
 
-  private static Response answer(OtlpWrite.Outcome outcome, String mediaType) {
-    int status =
-        switch (outcome) {
-          case OtlpWrite.Outcome.Read _ -> 200;
-          case OtlpWrite.Outcome.Unreadable _ -> 400;
-          // OTLP senders retry 503, but not 500.
-          case OtlpWrite.Outcome.Failed _ -> 503;
-        };
-    return Response.status(status).entity(outcome.body()).type(mediaType).build();
+  private static Response answer(OtlpOutcome outcome, String mediaType) {
+    return switch (outcome) {
+      case OtlpOutcome.Read read -> {
+        byte[] body =
+            mediaType.equals(JSON) ? OtlpJson.response(read.rejected(), read.why()) : read.answer();
+        yield Response.ok(body, mediaType).build();
+      }
+      case OtlpOutcome.Unreadable(String reason) -> unreadable(reason, mediaType);
+      // OTLP senders retry 503, but not 500.
+      case OtlpOutcome.Failed(String reason) ->
+          error(503, OtlpOutcome.UNAVAILABLE, reason, mediaType);
+    };
+  }
+
+  private static Response unreadable(String reason, String mediaType) {
+    return error(400, OtlpOutcome.INVALID_ARGUMENT, reason, mediaType);
+  }
+
+  /// A response whose body is a `google.rpc.Status` with the given code.
+  private static Response error(int status, int code, String reason, String mediaType) {
+    byte[] body =
+        mediaType.equals(JSON) ? OtlpJson.status(code, reason) : OtlpOutcome.status(code, reason);
+    return Response.status(status).entity(body).type(mediaType).build();
   }
 
   /// Returns Prometheus's error message, or the empty string.

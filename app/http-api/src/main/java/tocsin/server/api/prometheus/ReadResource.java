@@ -8,13 +8,21 @@ import jakarta.ws.rs.core.StreamingOutput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.function.Supplier;
 import tocsin.config.web.Role;
+import tocsin.labels.Labels;
 import tocsin.metering.RequestMemory;
+import tocsin.promql.source.SourceException;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.storage.codec.CorruptDataException;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.read.ReadRefusedException;
+import tocsin.storage.read.RemoteReadServer;
 
 /// `POST /api/v1/read`: remote read.
 @Path("/api/v1/read")
@@ -28,12 +36,13 @@ public final class ReadResource {
   /// A matcher of two bytes becomes an object.
   private static final long DECODED_BYTES = 32;
 
-  private final RemoteRead storage;
+  private final RemoteReadServer server;
   private final MessageMemory memory;
 
-  /// Reads from this storage.
-  public ReadResource(RemoteRead storage, MessageMemory memory) {
-    this.storage = storage;
+  /// @param external the labels to add to every series
+  public ReadResource(LocalStore store, Supplier<Labels> external, MessageMemory memory) {
+    this.server =
+        new RemoteReadServer(store, external, RemoteReadServer.Limits.DEFAULT, ListedSeries.MEMORY);
     this.memory = memory;
   }
 
@@ -48,18 +57,26 @@ public final class ReadResource {
       return plain(400, String.valueOf(e.getMessage()));
     }
     RequestMemory.charge(DECODED_BYTES * message.length);
-    return switch (storage.read(message)) {
-      case RemoteRead.Outcome.Samples(byte[] samples) ->
+    try {
+      return respond(RequestScope.current().map(server::confinedTo).orElse(server).read(message));
+    } catch (CorruptDataException | ReadRefusedException e) {
+      return plain(400, String.valueOf(e.getMessage()));
+    } catch (SourceException e) {
+      return plain(500, String.valueOf(e.getMessage()));
+    }
+  }
+
+  private static Response respond(RemoteReadServer.Answer answer) {
+    return switch (answer) {
+      case RemoteReadServer.Answer.Samples(byte[] samples) ->
           Response.ok(Snappy.packed(samples))
               .type("application/x-protobuf")
               .header("Content-Encoding", "snappy")
               .build();
-      case RemoteRead.Outcome.Chunks(var frames) -> {
-        StreamingOutput stream = frames::writeTo;
+      case RemoteReadServer.Answer.Chunks chunks -> {
+        StreamingOutput stream = chunks::writeTo;
         yield Response.ok(stream).header(HttpHeaders.CONTENT_TYPE, FRAMES).build();
       }
-      case RemoteRead.Outcome.Refused(String reason) -> plain(400, reason);
-      case RemoteRead.Outcome.Failed(String reason) -> plain(500, reason);
     };
   }
 

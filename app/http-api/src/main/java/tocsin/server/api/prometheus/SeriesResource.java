@@ -35,6 +35,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.storage.ingest.Metadata;
 
 /// `/series`, `/labels`, `/label/{name}/values` and `/metadata`.
 @Path("/api/v1")
@@ -46,13 +47,13 @@ public final class SeriesResource {
 
   private final SeriesSource source;
   private final Function<String, List<Matcher>> selectors;
-  private final MetadataSource metadata;
+  private final Metadata metadata;
 
   /// Creates the resource.
   ///
   /// @param selectors parses a metric selector, or throws IllegalArgumentException
   public SeriesResource(
-      SeriesSource source, Function<String, List<Matcher>> selectors, MetadataSource metadata) {
+      SeriesSource source, Function<String, List<Matcher>> selectors, Metadata metadata) {
     this.source = source;
     this.selectors = selectors;
     this.metadata = metadata;
@@ -212,7 +213,8 @@ public final class SeriesResource {
     return Envelope.data(json -> {
       json.writeStartObject();
       int written = 0;
-      for (var entry : metadata.all().entrySet()) {
+      for (var entry :
+          RequestScope.current().map(metadata::all).orElseGet(metadata::all).entrySet()) {
         boolean wanted = metric.isEmpty() || metric.equals(entry.getKey());
         if (wanted && (limit < 0 || written < limit)) {
           written++;
@@ -237,8 +239,8 @@ public final class SeriesResource {
     }
   }
 
-  private static void descriptions(
-      JsonGenerator json, List<MetadataSource.Description> all, int most) throws IOException {
+  private static void descriptions(JsonGenerator json, List<Metadata.Description> all, int most)
+      throws IOException {
     json.writeStartArray();
     int end = most <= 0 ? all.size() : Math.min(most, all.size());
     for (int i = 0; i < end; i++) {

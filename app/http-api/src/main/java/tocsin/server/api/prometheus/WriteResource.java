@@ -14,23 +14,34 @@ import java.util.TreeMap;
 import org.eclipse.jetty.http.HttpField;
 import org.jspecify.annotations.Nullable;
 import tocsin.config.web.Role;
-import tocsin.server.api.prometheus.RemoteWrite.Outcome;
-import tocsin.server.api.prometheus.RemoteWrite.Protocol;
+import tocsin.labels.Scope;
+import tocsin.metering.RequestMemory;
 import tocsin.server.http.BoundedInput;
 import tocsin.server.http.ErrorShape;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.storage.ingest.RemoteWriteReceiver;
+import tocsin.storage.ingest.WriteOutcome;
 
 /// `POST /api/v1/write`: remote write 1.0 and 2.0.
 @Path("/api/v1/write")
 @Scoped(Scoping.CONFINED)
 public final class WriteResource {
-  private final RemoteWrite storage;
+  private final RemoteWriteReceiver storage;
   private final MessageMemory memory;
 
+  /// The two versions of the message.
+  enum Protocol {
+    /// `prometheus.WriteRequest`.
+    V1,
+    /// `io.prometheus.write.v2.Request`.
+    V2
+  }
+
   /// Writes into this storage.
-  public WriteResource(RemoteWrite storage, MessageMemory memory) {
+  public WriteResource(RemoteWriteReceiver storage, MessageMemory memory) {
     this.storage = storage;
     this.memory = memory;
   }
@@ -55,12 +66,27 @@ public final class WriteResource {
       return plain(415, type + " media type is not accepted by this server");
     }
     try (MessageMemory.Lease lease = memory.lease()) {
-      return answer(protocol.get(), storage.write(protocol.get(), Snappy.read(body, lease)));
+      return answer(protocol.get(), store(protocol.get(), Snappy.read(body, lease)));
     } catch (BoundedInput.TooLong e) {
       return plain(413, String.valueOf(e.getMessage()));
     } catch (IllegalArgumentException e) {
       return plain(400, String.valueOf(e.getMessage()));
     }
+  }
+
+  /// Blocks until the samples are committed.
+  private WriteOutcome store(Protocol protocol, byte[] message) {
+    RemoteWriteReceiver receiver = storage;
+    Optional<Scope> sender = RequestScope.current();
+    if (sender.isPresent()) {
+      // A confined receiver copies the request.
+      RequestMemory.charge(message.length);
+      receiver = storage.confinedTo(sender.get());
+    }
+    return switch (protocol) {
+      case V1 -> receiver.writeV1(message);
+      case V2 -> receiver.writeV2(message);
+    };
   }
 
   /// The protocol of a media type, in any spelling that RFC 9110 allows; 1.0 by default.
@@ -80,13 +106,13 @@ public final class WriteResource {
     };
   }
 
-  private static Response answer(Protocol protocol, Outcome outcome) {
+  static Response answer(Protocol protocol, WriteOutcome outcome) {
     return switch (outcome) {
-      case Outcome.Written(long samples, long histograms, long exemplars) ->
+      case WriteOutcome.Written(long samples, long histograms, long exemplars) ->
           counted(Response.noContent(), protocol, samples, histograms, exemplars);
-      case Outcome.Refused(var reasons, long samples, long histograms, long exemplars) ->
+      case WriteOutcome.Refused(var reasons, long samples, long histograms, long exemplars) ->
           counted(text(400, String.join("\n", reasons)), protocol, samples, histograms, exemplars);
-      case Outcome.Failed(String reason) -> counted(text(500, reason), protocol, 0, 0, 0);
+      case WriteOutcome.Failed(String reason) -> counted(text(500, reason), protocol, 0, 0, 0);
     };
   }
 

@@ -10,7 +10,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import tocsin.labels.Labels;
@@ -23,6 +22,7 @@ import tocsin.server.http.ClientWatch;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.local.StoreSettings;
 
@@ -48,9 +48,8 @@ final class StoreApi implements AutoCloseable {
                 conventions,
                 queries.instantHandler(),
                 queries.rangeHandler(),
-                new SeriesResource(store, Parser::selector, Map::of),
-                new ExemplarsResource(
-                    (_, _, _) -> List.of(), text -> Parser.parse(text, options.parser()))),
+                new SeriesResource(store, Parser::selector, new Metadata()),
+                new ExemplarsResource(store, text -> Parser.parse(text, options.parser()))),
             metrics);
   }
 

@@ -6,40 +6,78 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import jakarta.ws.rs.core.Response;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.memory.MemoryBudget;
-import tocsin.server.api.prometheus.RemoteWrite.Outcome;
-import tocsin.server.api.prometheus.RemoteWrite.Protocol;
+import tocsin.server.api.prometheus.WriteResource.Protocol;
+import tocsin.server.http.RequestScope;
+import tocsin.storage.codec.ProtoOut;
+import tocsin.storage.ingest.IngestMetrics;
+import tocsin.storage.ingest.Metadata;
+import tocsin.storage.ingest.RemoteWriteReceiver;
+import tocsin.storage.ingest.WriteOutcome;
+import tocsin.storage.local.LocalStore;
+import tocsin.storage.local.StoreSettings;
 
 /// The status codes and written counts of remote write.
 class WriteResourceTest {
   private static final String V1 = "application/x-protobuf";
   private static final String V2 = V1 + ";proto=io.prometheus.write.v2.Request";
-  private static final byte[] MESSAGE = {1, 2, 3};
 
-  private final List<Protocol> protocols = new ArrayList<>();
-  private Outcome outcome = new Outcome.Written(3, 2, 1);
+  /// One sample of `up`, as a `prometheus.WriteRequest`.
+  private static final byte[] MESSAGE =
+      new ProtoOut(64)
+          .message(
+              1,
+              new ProtoOut(64)
+                  .message(1, new ProtoOut(32).text(1, "__name__").text(2, "up"))
+                  .message(2, new ProtoOut(16).varint(2, 1_000)))
+          .toBytes();
+
+  /// The same as an `io.prometheus.write.v2.Request`, with the symbols `""`, `__name__` and `up`.
+  private static final byte[] MESSAGE_V2 =
+      HexFormat.of()
+          .parseHex(
+              "2200" + "22085f5f6e616d655f5f" + "22027570" + "2a09" + "0a020102" + "120310e807");
+
+  private LocalStore store;
+  private WriteResource resource;
+
+  @BeforeEach
+  void open(@TempDir Path folder) throws IOException {
+    var metrics = new PrometheusRegistry();
+    store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
+    var receiver =
+        new RemoteWriteReceiver(
+            store, () -> Instant.ofEpochSecond(1), new IngestMetrics(metrics), new Metadata());
+    resource = new WriteResource(receiver, new MessageMemory(MemoryBudget.unlimited(), metrics));
+  }
+
+  @AfterEach
+  void close() throws IOException {
+    store.close();
+  }
 
   private Response write(@Nullable String encoding, @Nullable String type, byte[] body)
       throws IOException {
-    RemoteWrite storage =
-        (protocol, message) -> {
-          assertThat(message).isEqualTo(MESSAGE);
-          protocols.add(protocol);
-          return outcome;
-        };
-    return new WriteResource(
-            storage, new MessageMemory(MemoryBudget.unlimited(), new PrometheusRegistry()))
-        .write(encoding, type, new ByteArrayInputStream(body));
+    return RequestScope.within(
+        Optional.empty(), () -> resource.write(encoding, type, new ByteArrayInputStream(body)));
   }
 
-  private Response write(String type) throws IOException {
-    return write("snappy", type, Snappy.packed(MESSAGE));
+  private Response write(String type, Protocol protocol) throws IOException {
+    return write("snappy", type, Snappy.packed(protocol == Protocol.V2 ? MESSAGE_V2 : MESSAGE));
   }
 
   private static List<Object> written(Response response) {
@@ -53,25 +91,28 @@ class WriteResourceTest {
 
   @Test
   void version2AlwaysReportsWrittenCounts() throws IOException {
-    assertThat(write(V2).getStatus()).isEqualTo(204);
-    assertThat(written(write(V2))).containsExactly(3L, 2L, 1L);
-    outcome = new Outcome.Refused(List.of("out of order sample for series {a=\"b\"}"), 2, 0, 0);
-    Response refused = write(V2);
+    Response stored = write(V2, Protocol.V2);
+    assertThat(stored.getStatus()).isEqualTo(204);
+    assertThat(written(stored)).containsExactly(1L, 0L, 0L);
+    assertThat(written(WriteResource.answer(Protocol.V2, new WriteOutcome.Written(3, 2, 1))))
+        .containsExactly(3L, 2L, 1L);
+    var outOfOrder =
+        new WriteOutcome.Refused(List.of("out of order sample for series {a=\"b\"}"), 2, 0, 0);
+    Response refused = WriteResource.answer(Protocol.V2, outOfOrder);
     assertThat(refused.getStatus()).isEqualTo(400);
     assertThat(written(refused)).containsExactly(2L, 0L, 0L);
-    outcome = new Outcome.Failed("no space left");
-    Response failed = write(V2);
+    Response failed = WriteResource.answer(Protocol.V2, new WriteOutcome.Failed("no space left"));
     assertThat(failed.getStatus()).isEqualTo(500);
     assertThat(written(failed)).containsExactly(0L, 0L, 0L);
-    assertThat(protocols).containsOnly(Protocol.V2);
+    assertThat(store.headValues("__name__")).containsExactly("up");
   }
 
   @Test
   void version1ReportsOnlyTheStatus() throws IOException {
-    Response response = write(V1);
+    Response response = write(V1, Protocol.V1);
     assertThat(response.getStatus()).isEqualTo(204);
     assertThat(written(response)).isEmpty();
-    assertThat(protocols).containsExactly(Protocol.V1);
+    assertThat(store.headValues("__name__")).containsExactly("up");
   }
 
   @ParameterizedTest
@@ -91,9 +132,10 @@ class WriteResourceTest {
   })
   void theContentTypeSelectsTheProtocol(String type, @Nullable Protocol expected)
       throws IOException {
-    int status = write(type).getStatus();
+    int status = write(type, expected).getStatus();
     assertThat(status).isEqualTo(expected == null ? 415 : 204);
-    assertThat(protocols).isEqualTo(expected == null ? List.of() : List.of(expected));
+    // A message that is read as the other version has no series.
+    assertThat(store.headValues("__name__")).hasSize(expected == null ? 0 : 1);
   }
 
   @Test
