@@ -35,16 +35,15 @@ import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
 import tocsin.rules.time.RuleTiming;
-import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.explain.Cause;
 import tocsin.server.explain.FileDifference;
 import tocsin.server.explain.LateArrivals;
 import tocsin.server.explain.RuleSource;
-import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.IngestionDelays;
 import tocsin.server.member.rules.RuleAlertSink;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.member.sources.SourcesPart;
 import tocsin.server.reload.ClusterFiles;
 import tocsin.server.rulecheck.LogicCheck;
@@ -56,10 +55,11 @@ import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.ui.graph.Queries;
 
-/// Gives explanations the running rules that are in the request's scope. Their queries run as
-/// ad-hoc queries, so they cannot delay an evaluation.
+/// Gives explanations the running rules that are in a scope. Their queries run as ad-hoc queries,
+/// so they cannot delay an evaluation.
 public record LoadedRuleSource(
-    ScopedRuleStatus rules,
+    Optional<Scope> scope,
+    RuleService rules,
     ConsoleQueries queries,
     ActiveConfiguration config,
     LateArrivals arrivals,
@@ -75,7 +75,7 @@ public record LoadedRuleSource(
 
   @Override
   public List<RuleGroupView> groups() throws InterruptedException {
-    return rules.groups();
+    return rules.groups(scope);
   }
 
   @Override
@@ -92,7 +92,7 @@ public record LoadedRuleSource(
 
   @Override
   public List<RuleSource.Value> queryOfPostedAlerts(String expression, Instant at) {
-    Queries.Storage storage = queries.forRequests().storage(storageOfPostedAlerts().orElse(""));
+    Queries.Storage storage = queries.storage(scope, storageOfPostedAlerts().orElse(""));
     var query = new FutureTask<>(() -> values(storage, expression, at));
     Thread.ofVirtual().name("explain-query").start(query);
     try {
@@ -129,7 +129,7 @@ public record LoadedRuleSource(
   @Override
   public List<RuleSource.Value> queryBeyondScope(
       RuleGroupSpec group, String expression, Instant at) {
-    return RequestScope.current().isPresent()
+    return scope.isPresent()
         ? List.of()
         : values(queries.storage(queries.storageOf(group)), expression, at.minus(offset(group)));
   }
@@ -175,7 +175,7 @@ public record LoadedRuleSource(
 
   @Override
   public List<RejectedRules> rejectedRules() {
-    Optional<Scope> scope = RequestScope.current();
+
     return config.teams().inForce().rejections().stream()
         .filter(each ->
             each.document().kind() == TeamDocument.Kind.RULE_FILE
@@ -220,7 +220,7 @@ public record LoadedRuleSource(
     Configuration now = config.current();
     var entries = new LinkedHashMap<RuleGroupSpec, PerSource>();
     now.rules().stream()
-        .filter(group -> group.isWithin(RequestScope.current()))
+        .filter(group -> group.isWithin(scope))
         .forEach(group ->
             PerSource.of(now.settings().perSource(), group)
                 .ifPresent(entry -> entries.put(group, entry)));
@@ -229,7 +229,7 @@ public record LoadedRuleSource(
 
   @Override
   public List<Labels> sourcesOverLimit() {
-    return RequestScope.current().isPresent() ? List.of() : senders.overLimit();
+    return scope.isPresent() ? List.of() : senders.overLimit();
   }
 
   @Override
@@ -239,7 +239,7 @@ public record LoadedRuleSource(
 
   @Override
   public SourceReport sources() {
-    return senders.report().within(RequestScope.current());
+    return senders.report().within(scope);
   }
 
   @Override
@@ -249,7 +249,7 @@ public record LoadedRuleSource(
 
   @Override
   public List<RuleMemberView> members() {
-    return rules.members();
+    return rules.members(scope);
   }
 
   /// A reader with a scope also learns of its rejected files, whose rules and routes may be
@@ -257,7 +257,7 @@ public record LoadedRuleSource(
   @Override
   public List<Cause> teamNotes() {
     TeamConfigs.InForce teams = config.teams().inForce();
-    Optional<Scope> scope = RequestScope.current();
+
     return teams.rejections().stream()
         .filter(each -> scope.isPresent() && each.owner().filter(scope.get()::includes).isPresent())
         .limit(MAX_REJECTIONS)
@@ -267,14 +267,14 @@ public record LoadedRuleSource(
 
   @Override
   public FileDifference.Report fileDifferences() throws InterruptedException {
-    return files.differences().within(RequestScope.current());
+    return files.differences().within(scope);
   }
 
   @Override
   public Optional<String> droppedBy(Labels alert) {
     Settings own = config.settings();
     List<RelabelRule> steps = own.outgoing().alerting().relabel();
-    if (RequestScope.current().isPresent() || relabel(alert).isPresent()) {
+    if (scope.isPresent() || relabel(alert).isPresent()) {
       return Optional.empty();
     }
     return IntStream.range(0, steps.size())

@@ -38,7 +38,6 @@ import tocsin.server.explain.ScopedExplainSource;
 import tocsin.server.files.FileDigests;
 import tocsin.server.files.ReplayedFiles;
 import tocsin.server.files.ReplayedSettings;
-import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.rules.RulesPart;
@@ -72,13 +71,14 @@ public record MemberReplayFactory(
     String externalUrl)
     implements ReplayResource.ReplayFactory {
   @Override
-  public ReplayRequest of(ReplayResource.ReplayRange range, ReplayResource.Submitted change)
+  public ReplayRequest of(
+      Optional<Scope> scope, ReplayResource.ReplayRange range, ReplayResource.Submitted change)
       throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
+
     long chargedBefore = RequestMemory.charged();
     var rules =
         new SubmittedRules(
-            running(),
+            running(scope),
             reader.ruleGlobs(),
             config.settings(),
             RuleTemplates.checking(reader::check),
@@ -92,7 +92,7 @@ public record MemberReplayFactory(
             .map(RoutingOutline::withoutIntegrations)
             .or(change::config)
             .map(text -> SubmittedRouting.read(text, outline, scope, config, reader));
-    Change after = routed(routing, change.settings()).withWarnings(rules.warnings());
+    Change after = routed(scope, routing, change.settings()).withWarnings(rules.warnings());
 
     var unevaluated = new ArrayList<>(rules.unevaluated());
     var renamed = new HashMap<String, String>();
@@ -111,7 +111,7 @@ public record MemberReplayFactory(
       routesAlike = files.digests().routesLike(loaded);
     }
     Replayed replayed =
-        replayed(range, rules.before(), rules.after(), rules.prometheus(), routesAlike);
+        replayed(scope, range, rules.before(), rules.after(), rules.prometheus(), routesAlike);
 
     var changed = new ArrayList<>(rules.changed());
     routing.ifPresent(_ -> changed.add("alertmanager.yml"));
@@ -147,15 +147,15 @@ public record MemberReplayFactory(
   }
 
   /// The same with submitted routes and schedules.
-  private Change routed(Optional<SubmittedRouting> submitted, Optional<String> ownFile) {
+  private Change routed(
+      Optional<Scope> scope, Optional<SubmittedRouting> submitted, Optional<String> ownFile) {
     if (submitted.isEmpty() && ownFile.isEmpty()) {
       return loaded();
     }
     Configuration now = config.current();
     PipelineConfig tried =
         submitted.map(SubmittedRouting::pipeline).orElse(now.routing().pipeline());
-    Optional<ReplayedSettings.Read> own =
-        ownFile.map(text -> ownSettings(text, tried, RequestScope.current()));
+    Optional<ReplayedSettings.Read> own = ownFile.map(text -> ownSettings(text, tried, scope));
     OnCallConfig onCall =
         rosters.withCalendars(
             own.map(read -> config.teams().inForce().addTo(read.onCall()))
@@ -195,13 +195,14 @@ public record MemberReplayFactory(
   ///
   /// @param routesAlike whether it is known that only rules have changed
   Replayed replayed(
+      Optional<Scope> scope,
       ReplayResource.ReplayRange range,
       List<RuleGroupSpec> running,
       List<RuleGroupSpec> changed,
       Optional<PrometheusRules> prometheus,
       boolean routesAlike)
       throws InterruptedException {
-    ExplainSource recorded = ScopedExplainSource.forReplay(all, RequestScope.current());
+    ExplainSource recorded = ScopedExplainSource.forReplay(all, scope);
     List<String> warnings = recorded.synchronize();
     boolean isRecorded = recorded.history().start().filter(range.from()::isAfter).isPresent();
     var rules = new RuleChanges(withDefaults(running), withDefaults(changed));
@@ -276,31 +277,31 @@ public record MemberReplayFactory(
         config.serverOnCall());
   }
 
-  /// The loaded groups in the request's scope.
-  List<RuleGroupSpec> running() {
-    Optional<Scope> scope = RequestScope.current();
+  /// The loaded groups in a scope.
+  List<RuleGroupSpec> running(Optional<Scope> scope) {
+
     return config.current().rules().stream().filter(group -> group.isWithin(scope)).toList();
   }
 
   @Override
-  public List<String> files() {
-    return running().stream().map(RuleGroupSpec::file).distinct().sorted().toList();
+  public List<String> files(Optional<Scope> scope) {
+    return running(scope).stream().map(RuleGroupSpec::file).distinct().sorted().toList();
   }
 
   @Override
-  public Optional<String> fileOf(String alertName) {
-    return running().stream()
+  public Optional<String> fileOf(Optional<Scope> scope, String alertName) {
+    return running(scope).stream()
         .filter(group -> group.rules().stream().anyMatch(rule -> rule.name().equals(alertName)))
         .map(RuleGroupSpec::file)
         .findFirst();
   }
 
   @Override
-  public String text(String file) {
-    if (!files().contains(file)) {
+  public String text(Optional<Scope> scope, String file) {
+    if (!files(scope).contains(file)) {
       throw new IllegalArgumentException("no rule file " + file + " is loaded");
     }
-    Optional<Scope> scope = RequestScope.current();
+
     List<TeamDocument> documents =
         config.teams().inForce().documents().stream()
             .filter(each ->

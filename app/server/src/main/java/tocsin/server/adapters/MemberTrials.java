@@ -5,14 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.labels.Scope;
 import tocsin.metering.RequestMemory;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
 import tocsin.server.explain.RuleSource;
-import tocsin.server.http.RequestScope;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.replay.Baseline;
@@ -26,13 +27,17 @@ import tocsin.storage.ingest.Metadata;
 
 /// Checks and replays the editor's drafts, with this member's storages and routing.
 public record MemberTrials(
-    ActiveConfiguration config, RuleSource data, Metadata metadata, MemberReplayFactory replays)
+    ActiveConfiguration config,
+    Function<Optional<Scope>, RuleSource> sources,
+    Metadata metadata,
+    MemberReplayFactory replays)
     implements Trials {
   @Override
-  public RuleChecker checker(RuleGroupSpec group) {
+  public RuleChecker checker(Optional<Scope> scope, RuleGroupSpec group) {
     Instant now = Instant.now();
+    RuleSource data = sources.apply(scope);
     Map<String, List<Metadata.Description>> described =
-        RequestScope.current().map(metadata::all).orElseGet(metadata::all);
+        scope.map(metadata::all).orElseGet(metadata::all);
     var target =
         new CheckTarget() {
           @Override
@@ -68,16 +73,18 @@ public record MemberTrials(
   }
 
   @Override
-  public ReplayRequest replay(ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
+  public ReplayRequest replay(
+      Optional<Scope> scope, ReplayRange range, List<RuleGroupSpec> stored, RuleGroupSpec draft)
       throws InterruptedException {
     Set<String> edited =
         Stream.concat(stored.stream(), Stream.of(draft))
             .map(RuleGroupSpec::key)
             .collect(Collectors.toSet());
     List<RuleGroupSpec> others =
-        replays.running().stream().filter(group -> !edited.contains(group.key())).toList();
+        replays.running(scope).stream().filter(group -> !edited.contains(group.key())).toList();
     MemberReplayFactory.Replayed rules =
         replays.replayed(
+            scope,
             range,
             Stream.concat(others.stream(), stored.stream()).toList(),
             Stream.concat(others.stream(), Stream.of(draft)).toList(),
@@ -91,7 +98,7 @@ public record MemberTrials(
         Optional.empty(),
         Optional.empty(),
         RequestMemory.charged(),
-        RequestScope.current(),
+        scope,
         List.of("the group " + draft.name()),
         false);
   }

@@ -72,7 +72,7 @@ public final class TrendQueries implements TrendSearches.Search {
   /// Empty unless exactly one series is the alert's. Blocks.
   @Override
   public Optional<Trend> of(Alert alert) throws InterruptedException {
-    AlertRules.Rule rule = rules.find(alert).orElse(null);
+    AlertRules.Rule rule = rules.find(Optional.empty(), alert).orElse(null);
     if (rule == null) {
       return Optional.empty();
     }

@@ -32,7 +32,6 @@ import tocsin.promql.parse.Parser;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.Restoration;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.files.OwnFile;
 import tocsin.server.files.ServerFiles;
 import tocsin.server.files.TeamFiles;
@@ -40,6 +39,7 @@ import tocsin.server.files.UnmatchedPattern;
 import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.StartException;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.yaml.Problems;
 
@@ -334,7 +334,7 @@ public final class ConfigReader {
   }
 
   /// The quarantined rule files.
-  public List<RuleStatusService.Quarantined> quarantined() {
+  public List<RuleService.Quarantined> quarantined() {
     return ruleFiles.quarantined();
   }
 

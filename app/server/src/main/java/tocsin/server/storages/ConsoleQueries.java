@@ -6,10 +6,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tocsin.config.settings.Storages;
 import tocsin.duration.DurationText;
+import tocsin.labels.Scope;
 import tocsin.rules.QueryLanguage;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.http.RequestScope;
+import tocsin.server.member.rules.RulesPart;
 import tocsin.server.ui.graph.Queries;
 import tocsin.storage.remote.LogsQl;
 
@@ -18,9 +20,14 @@ public final class ConsoleQueries implements Queries {
   /// The name of the storage of `--prometheus.url`. No name in `tocsin.yml` can have a dot.
   static final String PROMETHEUS = "prometheus.url";
 
+  private final RulesPart rules;
   private volatile Loaded loaded = new Loaded(Storages.NONE, Map.of());
 
   private record Loaded(Storages config, Map<String, ConfinableQueries> byName) {}
+
+  ConsoleQueries(RulesPart rules) {
+    this.rules = rules;
+  }
 
   /// Replaces the storages after a reload.
   public void use(Storages config, Map<String, ConfinableQueries> byName) {
@@ -78,39 +85,35 @@ public final class ConsoleQueries implements Queries {
     return group.scope().map(storage::confinedTo).orElse(storage);
   }
 
-  /// A view for requests, whose queries read only what is in the scope of the request.
-  public Queries forRequests() {
-    ConsoleQueries all = this;
-    return new Queries() {
-      @Override
-      public List<String> storages() {
-        return all.storages();
-      }
-
-      @Override
-      public String storageOf(RuleGroupSpec group) {
-        return all.storageOf(group);
-      }
-
-      @Override
-      public Optional<String> storageOfPostedAlerts() {
-        return all.storageOfPostedAlerts();
-      }
-
-      @Override
-      public Optional<String> windowOf(RuleGroupSpec group, RuleSpec rule) {
-        return all.windowOf(group, rule);
-      }
-
-      @Override
-      public Queries.Storage storage(String name) {
-        ConfinableQueries storage = all.storage(name);
-        return RequestScope.current().map(storage::confinedTo).orElse(storage);
-      }
-    };
+  /// What a scope may read of a storage.
+  public Queries.Storage storage(Optional<Scope> scope, String name) {
+    ConfinableQueries storage = storage(name);
+    return scope.map(storage::confinedTo).orElse(storage);
   }
 
+  /// Looks only at groups without a scope, because the expression of any other names its scope
+  /// itself.
   @Override
+  public Queries.Storage storageFor(Optional<Scope> scope, String name, String expression) {
+    if (scope.isPresent()
+        || !(name.isEmpty() ? storages().getFirst() : name).equals(Storages.LOCAL)) {
+      return storage(scope, name);
+    }
+    try {
+      for (RuleGroupView group : rules.groups()) {
+        if (group.spec().scope().isEmpty()
+            && storageOf(group.spec()).equals(Storages.LOCAL)
+            && group.rules().stream().anyMatch(rule -> rule.query().equals(expression))) {
+          return readBy(group.spec());
+        }
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+    return storage(name);
+  }
+
+  /// A storage with the series of all teams, or the default if the name is empty.
   public ConfinableQueries storage(String name) {
     Loaded current = loaded;
     ConfinableQueries storage =

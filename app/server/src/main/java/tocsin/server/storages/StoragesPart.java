@@ -79,7 +79,7 @@ public final class StoragesPart {
   private final Optional<Source.Query> prometheusQuery;
   private final Optional<RemoteQueries> prometheus;
 
-  private final ConsoleQueries console = new ConsoleQueries();
+  private final ConsoleQueries console;
 
   /// Serialises reloads.
   private final ReentrantLock loading = new ReentrantLock();
@@ -114,6 +114,7 @@ public final class StoragesPart {
       PrometheusRegistry registry)
       throws StartException {
     this.store = member.store();
+    this.console = new ConsoleQueries(member.rules());
     this.own = member.config()::settings;
     this.memory = memory;
     this.queries = member.queries();

@@ -14,7 +14,6 @@ import tocsin.loop.LoopThread;
 import tocsin.memory.MemoryBudget;
 import tocsin.oncall.Rosters;
 import tocsin.server.adapters.ConsolePart;
-import tocsin.server.adapters.MemberRuleStatus;
 import tocsin.server.adapters.ProcessProblems;
 import tocsin.server.adapters.ShadowedRules;
 import tocsin.server.adapters.StalledLoops;
@@ -45,6 +44,7 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.member.rules.RoutedStorages.Served;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.metrics.LoopMetrics;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.metrics.SelfScrape;
@@ -159,8 +159,13 @@ public final class Assembly {
     var storages =
         new StoragesPart(member, settings, options.prometheusUrls(), budget, ofStorages, registry);
     Map<String, Served> served = storages.use(first.settings().storages());
-    var alertRules =
-        new AlertRules(new MemberRuleStatus(member.rules(), reader), storages.consoleQueries());
+    var rules =
+        new RuleService(
+            member.rules()::groups,
+            member.rules()::cycles,
+            member.rules()::members,
+            reader::quarantined);
+    var alertRules = new AlertRules(rules, storages.consoleQueries());
     trends.use(receiver ->
         new TrendQueries(
             alertRules, storages.consoleQueries(), config, receiver, member.clock().instant()));
@@ -198,6 +203,7 @@ public final class Assembly {
             registry,
             budget,
             member,
+            rules,
             reader,
             new ClusterFiles(
                 loadedFiles, member.mesh(), environment.history().disk().store()::host),

@@ -14,6 +14,7 @@ import tocsin.config.OwnFilePrinter;
 import tocsin.config.settings.Scopes;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
 import tocsin.pipeline.SilenceAutomation;
@@ -22,13 +23,11 @@ import tocsin.server.adapters.ClusterStatuses;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.LoadedRuleSource;
 import tocsin.server.adapters.MemberReplayFactory;
-import tocsin.server.adapters.MemberRuleStatus;
 import tocsin.server.adapters.MemberTrials;
 import tocsin.server.adapters.PipelineAckService;
 import tocsin.server.adapters.PipelineAlerting;
 import tocsin.server.adapters.PipelineOutboxService;
 import tocsin.server.adapters.RefusedRequests;
-import tocsin.server.adapters.RequestExplainSource;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.Alerting;
@@ -72,7 +71,6 @@ import tocsin.server.api.prometheus.WriteResource;
 import tocsin.server.api.scopes.ScopedAlerting;
 import tocsin.server.api.scopes.ScopedOutbox;
 import tocsin.server.api.scopes.ScopedSilences;
-import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
@@ -97,7 +95,6 @@ import tocsin.server.api.tocsin.ProblemsResource;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
 import tocsin.server.api.tocsin.SchedulesResource;
-import tocsin.server.api.tocsin.ScopedRuleStatus;
 import tocsin.server.api.tocsin.ShadowResource;
 import tocsin.server.api.tocsin.ShadowRulesResource;
 import tocsin.server.api.tocsin.SourcesResource;
@@ -109,7 +106,6 @@ import tocsin.server.environment.DataDirectory;
 import tocsin.server.environment.DataFormat;
 import tocsin.server.environment.StoredHistory;
 import tocsin.server.environment.Telemetry;
-import tocsin.server.explain.ExplainService;
 import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
@@ -119,8 +115,11 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.member.Member;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.samples.SampleIngestion;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.member.services.HistoryPart;
 import tocsin.server.member.services.PipelineExplainSource;
+import tocsin.server.member.services.ProblemService;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.member.services.TeamRouting;
 import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.RequestMetrics;
@@ -132,7 +131,6 @@ import tocsin.server.reload.ConfigReader;
 import tocsin.server.reload.ShadowRulesPart;
 import tocsin.server.replay.Replays;
 import tocsin.server.storages.Forwarding;
-import tocsin.server.storages.RuleLinkQueries;
 import tocsin.server.storages.StoragesPart;
 import tocsin.server.ui.UserInterface;
 import tocsin.server.ui.actions.MessageActions;
@@ -156,6 +154,7 @@ record HttpRoutes(
     PrometheusRegistry registry,
     MemoryBudget budget,
     Member member,
+    RuleService rules,
     ConfigReader reader,
     ClusterFiles files,
     StoredHistory stored,
@@ -221,7 +220,7 @@ record HttpRoutes(
             () -> cluster().get().status(),
             member.rules()::members,
             Version.TOCSIN));
-    pages.add(new EvaluationsResource(ruleStatus()));
+    pages.add(new EvaluationsResource(rules));
     pages.add(new ReplayResource(replays, making, member.clock()));
     pages.add(new ShadowResource(member.pipeline().shadow()));
     pages.add(new ShadowRulesResource(shadowRules.shadow()));
@@ -271,7 +270,7 @@ record HttpRoutes(
         new BuildInfoResource(),
         new RuleGroupsResource(configs),
         new AlertmanagerConfigResource(configs),
-        new TenantRulesResource(configs, member.rules()::groups, Parser::selector),
+        new TenantRulesResource(configs, rules, Parser::selector),
         new OnCallConfigResource(configs),
         new VersionsResource(configs));
   }
@@ -332,7 +331,7 @@ record HttpRoutes(
 
   private List<Object> alertmanagerApi(String externalUrl) {
     Alerting alerting = alerting();
-    ExplainService explain = explainService();
+    Explanations explain = explanations();
     var parser = new MatcherParser(options.matchers(), "api");
     Function<String, Matcher> matchers = parser::one;
     var metrics = new ApiMetrics(registry);
@@ -374,8 +373,8 @@ record HttpRoutes(
     pages.add(new NotesResource(acks(), alerting, matchers));
     pages.add(new PagesResource(pageService(externalUrl), acks(), matchers));
     pages.add(new ExplainResource(explain, matchers));
-    pages.add(new NoiseResource(explain.source(), matchers));
-    pages.add(new HistoryResource(explain.source(), matchers));
+    pages.add(new NoiseResource(explain, matchers));
+    pages.add(new HistoryResource(explain, matchers));
     pages.add(new StatusResource(alerting, cluster(), matchers, Version.ALERTMANAGER));
     return pages;
   }
@@ -411,7 +410,7 @@ record HttpRoutes(
         new ParseResource(storages.queries()::parse),
         new SeriesResource(storages.source(), Parser::selector, member.store().metadata()),
         new ExemplarsResource(store, storages.queries()::parse),
-        new RulesResource(member.rules()::groups, Parser::selector),
+        new RulesResource(rules, Parser::selector),
         new WriteResource(ingestion.remoteWrite(), messages),
         new OtlpResource(ingestion.otlp(), messages),
         new FederateResource(member, options.query().lookback(), Parser::selector),
@@ -428,18 +427,20 @@ record HttpRoutes(
   }
 
   private Optional<RuleEditor> ruleEditor(MemberReplayFactory making) {
-    var data = ruleSource();
-    var trials = new MemberTrials(member.config(), data, member.store().metadata(), making);
+
+    var trials =
+        new MemberTrials(member.config(), this::ruleSource, member.store().metadata(), making);
     return configApi().map(configs -> new RuleEditor(configs, trials, replays));
   }
 
-  private ExplainService explainService() {
-    return new ExplainService(new RequestExplainSource(recorded()), ruleSource());
+  private Explanations explanations() {
+    return new Explanations(recorded(), this::ruleSource);
   }
 
-  private LoadedRuleSource ruleSource() {
+  private LoadedRuleSource ruleSource(Optional<Scope> scope) {
     return new LoadedRuleSource(
-        ruleStatus(),
+        scope,
+        rules,
         storages.consoleQueries(),
         member.config(),
         member.rules().storages().lateArrivals(),
@@ -457,10 +458,6 @@ record HttpRoutes(
         budget.pool(MemoryUse.QUERIES));
   }
 
-  private ScopedRuleStatus ruleStatus() {
-    return new ScopedRuleStatus(new MemberRuleStatus(member.rules(), reader));
-  }
-
   private UserInterface.Ports shown(Inbox inbox, OutboxService outbox, MemberReplayFactory making) {
     var versions = new LinkedHashMap<String, String>();
     versions.put("Tocsin", Version.TOCSIN);
@@ -473,11 +470,11 @@ record HttpRoutes(
         cluster(),
         () -> PeerProgress.of(member.mesh().inDetail()),
         this::missingPeers,
-        ruleStatus(),
+        rules,
         member.sources()::report,
         new ReplayPage.Replaying(replays, making),
-        new RuleLinkQueries(storages.consoleQueries(), ruleStatus()),
-        explainService(),
+        storages.consoleQueries(),
+        explanations(),
         acks(),
         () -> routing().visibleRoot(RequestScope.current()),
         () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
@@ -515,8 +512,8 @@ record HttpRoutes(
     return List.copyOf(byAddress.values());
   }
 
-  private VisibleProblems problems() {
-    return new VisibleProblems(member::problems, member::retire, routing());
+  private ProblemService problems() {
+    return new ProblemService(member::problems, member::retire, routing());
   }
 
   private Optional<TeamPicker.Teams> teamNames() {

@@ -62,7 +62,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     String receiver = question.text("receiver");
     return receiver.isEmpty()
         ? explain(question.matchers(), question.time("at"))
-        : forRequest().explainReceiver(receiver, question.matchers(), question.time("at"));
+        : explainReceiver(receiver, question.matchers(), question.time("at"));
   }
 
   /// Explains one alert.
@@ -70,15 +70,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
   /// @throws IllegalArgumentException if the time is in the future
   public ExplainReport explain(Fingerprint alert, Optional<Instant> at)
       throws InterruptedException {
-    return forRequest().explainOne(alert, at);
-  }
 
-  private ExplainService forRequest() {
-    return new ExplainService(source.forRequest(), rules);
-  }
-
-  private ExplainReport explainOne(Fingerprint alert, Optional<Instant> at)
-      throws InterruptedException {
     List<String> warnings = synchronize(at);
     InputDiagnosis input = input(at);
     warnings.addAll(input.differences().files().warnings());
@@ -111,11 +103,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
   /// @throws IllegalArgumentException if the time is in the future
   public ExplainReport explain(List<Matcher> matchers, Optional<Instant> at)
       throws InterruptedException {
-    return forRequest().explainAll(matchers, at);
-  }
 
-  private ExplainReport explainAll(List<Matcher> matchers, Optional<Instant> at)
-      throws InterruptedException {
     List<String> warnings = synchronize(at);
     InputDiagnosis input = input(at);
     warnings.addAll(input.differences().files().warnings());
@@ -210,7 +198,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     var activity = new ReceiverActivity(source, receiver, matchers, at);
     List<Fingerprint> ids = activity.alerts();
     if (ids.isEmpty() && !matchers.isEmpty()) {
-      ExplainReport elsewhere = explainAll(matchers, at);
+      ExplainReport elsewhere = explain(matchers, at);
       return elsewhere.answering(
           new Cause(elsewhere.reason(), activity.idle().text() + ". " + elsewhere.verdict()));
     }

@@ -75,12 +75,6 @@ public interface ExplainSource {
     return Map.of();
   }
 
-  /// This source as the current request sees it. Use the result for one report, so that what it has
-  /// looked up is reused.
-  default ExplainSource forRequest() {
-    return this;
-  }
-
   /// The memory that reports may use.
   MemoryPool memory();
 }

@@ -45,8 +45,8 @@ public final class HistorySearch {
   /// Prepares a search by `filter`, `fingerprint`, `receiver`, `event`, `since` and `until`.
   ///
   /// @throws IllegalArgumentException if a parameter is invalid
-  public HistorySearch(ExplainSource of, Parameters parameters) throws InterruptedException {
-    this.source = of.forRequest();
+  public HistorySearch(ExplainSource source, Parameters parameters) throws InterruptedException {
+    this.source = source;
     Optional<Instant> since = parameters.time("since");
     Optional<Instant> until = parameters.time("until");
     List<Event.Kind> kinds = parameters.each("event", HistorySearch::kind);

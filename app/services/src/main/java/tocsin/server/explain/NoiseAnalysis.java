@@ -95,7 +95,7 @@ public final class NoiseAnalysis {
       throw new IllegalArgumentException("since: must be before until, by at most a year");
     }
     try (MemoryLease memory = source.memory().lease()) {
-      return new NoiseAnalysis(source.forRequest(), parameters.night(), memory).run(since, until);
+      return new NoiseAnalysis(source, parameters.night(), memory).run(since, until);
     } catch (MemoryLimitException e) {
       throw new IllegalArgumentException("since: choose a shorter range; " + e.getMessage(), e);
     }

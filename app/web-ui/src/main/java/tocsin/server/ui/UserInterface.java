@@ -14,10 +14,11 @@ import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.PeerProgress;
-import tocsin.server.api.tocsin.ProblemService;
-import tocsin.server.api.tocsin.RuleStatusService;
-import tocsin.server.explain.ExplainService;
 import tocsin.server.forms.Submissions;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.Explanations;
+import tocsin.server.member.services.ProblemService;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.shadow.ShadowMode;
 import tocsin.server.shadow.rules.RuleShadow;
@@ -89,11 +90,11 @@ public final class UserInterface {
       Supplier<ClusterStatus> cluster,
       Supplier<List<PeerProgress>> peers,
       Supplier<List<String>> unreachablePeers,
-      RuleStatusService rules,
+      RuleService rules,
       Supplier<SourceReport> sources,
       ReplayPage.Replaying replaying,
       Queries queries,
-      ExplainService explain,
+      Explanations explain,
       AckService acks,
       Supplier<Route> routes,
       Supplier<List<Received>> received,
@@ -121,7 +122,9 @@ public final class UserInterface {
     var assets = new Assets();
     var matchers = new TypedMatchers(ports.matchers());
     Supplier<ClusterOverview> cluster =
-        () -> ClusterOverview.of(ports.cluster().get(), ports.rules().members());
+        () ->
+            ClusterOverview.of(
+                ports.cluster().get(), ports.rules().members(RequestScope.current()));
 
     var snapshots = new Snapshots(ports.alerting(), ports.acks());
     var picker = new TeamPicker(ports.teamNames(), snapshots::labelValues);
@@ -173,10 +176,10 @@ public final class UserInterface {
         new GraphPage(ports.queries(), ports.alerting()::now, render),
         new AlertExplanationPage(ports.explain(), render),
         new ExplainPage(ports.explain(), matchers, render),
-        new HistoryPage(ports.explain().source(), matchers, render),
-        new TimelinePage(ports.explain().source(), matchers, render),
-        new NoisePage(ports.explain().source(), render),
-        new RoutesPage(ports.routes(), matchers, ports.explain().source(), render),
+        new HistoryPage(ports.explain(), matchers, render),
+        new TimelinePage(ports.explain(), matchers, render),
+        new NoisePage(ports.explain(), render),
+        new RoutesPage(ports.routes(), matchers, ports.explain(), render),
         new TeamsPage(ports.teams(), ports.alerting()::now, render),
         new ReceiverPage(ports.outbox(), render),
         new StatusPages(

@@ -9,15 +9,15 @@ import tocsin.history.EventStore;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.server.api.alertmanager.FakeAlerting;
-import tocsin.server.explain.ExplainService;
 import tocsin.server.explain.HistoryOnly;
 import tocsin.server.explain.RuleSource;
+import tocsin.server.member.services.Explanations;
 
 /// A member without alerts, rules or history. The server's tests cover the pages that use it.
 final class EmptyExplainSource implements RuleSource {
-  static ExplainService service() {
-    return new ExplainService(
-        new HistoryOnly(history(), FakeAlerting.NOW), new EmptyExplainSource());
+  static Explanations service() {
+    return new Explanations(
+        new HistoryOnly(history(), FakeAlerting.NOW), _ -> new EmptyExplainSource());
   }
 
   static EventStore history() {

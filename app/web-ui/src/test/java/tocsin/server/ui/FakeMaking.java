@@ -3,6 +3,7 @@ package tocsin.server.ui;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.labels.Scope;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
 import tocsin.rules.RuleFile;
@@ -25,7 +26,8 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
       "groups: [{name: g, rules: [{alert: Always, expr: vector(time()) > 1767600000}]}]";
 
   @Override
-  public ReplayRequest of(ReplayResource.ReplayRange range, ReplayResource.Submitted change) {
+  public ReplayRequest of(
+      Optional<Scope> scope, ReplayResource.ReplayRange range, ReplayResource.Submitted change) {
     Optional<Replays.Rules> rules = change.rules();
     var input =
         new Input(
@@ -59,17 +61,17 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
   }
 
   @Override
-  public List<String> files() {
+  public List<String> files(Optional<Scope> scope) {
     return List.of(FILE);
   }
 
   @Override
-  public Optional<String> fileOf(String alertName) {
-    return Optional.of(FILE).filter(_ -> alertName.equals("Always"));
+  public Optional<String> fileOf(Optional<Scope> scope, String alertName) {
+    return alertName.equals("Always") ? Optional.of(FILE) : Optional.empty();
   }
 
   @Override
-  public String text(String file) {
+  public String text(Optional<Scope> scope, String file) {
     if (!file.equals(FILE)) {
       throw new IllegalArgumentException("no rule file " + file + " is loaded");
     }

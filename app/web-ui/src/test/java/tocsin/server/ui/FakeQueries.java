@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.promql.eval.QueryException;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.ui.graph.Queries;
@@ -33,7 +35,7 @@ public final class FakeQueries implements Queries, Queries.Storage {
   }
 
   @Override
-  public Queries.Storage storage(String name) {
+  public Queries.Storage storageFor(Optional<Scope> scope, String name, String expression) {
     return this;
   }
 

@@ -25,7 +25,6 @@ import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.FakeAlerting;
-import tocsin.server.api.scopes.VisibleProblems;
 import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.SilenceService;
 import tocsin.server.api.tocsin.FakeAckService;
@@ -36,6 +35,7 @@ import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 import tocsin.server.http.WebSecurity;
+import tocsin.server.member.services.ProblemService;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.replay.Replays;
 import tocsin.server.sources.SourceReport;
@@ -104,7 +104,7 @@ public final class Site implements AutoCloseable {
                         new PeerProgress(
                             "b", Duration.ofMillis(40), Duration.ofMillis(2500), 3, List.of())),
                 () -> List.of("c has another --cluster.label"),
-                rules,
+                rules.service(),
                 () -> SourceReport.NONE,
                 new ReplayPage.Replaying(replays, new FakeMaking()),
                 queries,
@@ -124,7 +124,7 @@ public final class Site implements AutoCloseable {
                 loop.ask(() -> new NotebookStore(new HomeReplication("a"), loop, "a")).join(),
                 new NoTeams(),
                 Optional::empty,
-                new VisibleProblems(() -> problems, this::retire, null),
+                new ProblemService(() -> problems, this::retire, null),
                 loop.ask(() -> new Submissions(new HomeReplication("a"), loop)).join()),
             Optional.empty()));
     server = serving(pages);

@@ -9,12 +9,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
 import java.util.function.Function;
 import tocsin.labels.Matcher;
-import tocsin.rules.RuleGroupView;
-import tocsin.server.api.prometheus.RuleViews;
 import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.configs.ConfigService;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RuleService;
 
 /// Prometheus's lists of rules and alerts, for a tenant's stored groups alone. Each group's `file`
 /// is its namespace, which is how Grafana finds its definition.
@@ -22,14 +21,14 @@ import tocsin.server.http.Scoping;
 @Scoped(Scoping.CONFINED)
 public final class TenantRulesResource {
   private final ConfigService configs;
-  private final RuleViews rules;
+  private final RuleService rules;
   private final Function<String, List<Matcher>> selectors;
 
   /// Creates the resource.
   ///
   /// @param selectors parses a metric selector, or throws IllegalArgumentException
   public TenantRulesResource(
-      ConfigService configs, RuleViews rules, Function<String, List<Matcher>> selectors) {
+      ConfigService configs, RuleService rules, Function<String, List<Matcher>> selectors) {
     this.configs = configs;
     this.rules = rules;
     this.selectors = selectors;
@@ -52,24 +51,6 @@ public final class TenantRulesResource {
 
   private RulesResource of(HttpHeaders headers) {
     String prefix = Requests.tenant(configs, headers).filePrefix();
-    return new RulesResource(
-        () ->
-            rules.groups().stream()
-                .filter(group -> group.spec().file().startsWith(prefix))
-                .map(group -> inFile(group, group.spec().file().substring(prefix.length())))
-                .toList(),
-        selectors);
-  }
-
-  private static RuleGroupView inFile(RuleGroupView group, String file) {
-    return new RuleGroupView(
-        group.spec().inFile(file),
-        group.interval(),
-        group.rules(),
-        group.lastEvaluation(),
-        group.lastDuration(),
-        group.ticks(),
-        group.owner(),
-        group.shadow());
+    return new RulesResource(rules.below(prefix), selectors);
   }
 }

@@ -19,18 +19,19 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RuleService;
 
 /// `GET /api/v1/rules` and `GET /api/v1/alerts`.
 @Path("/api/v1")
 @Scoped(Scoping.CONFINED)
 public final class RulesResource {
-  private final RuleViews rules;
+  private final RuleService rules;
   private final Function<String, List<Matcher>> selectors;
 
   /// Creates the resource.
   ///
   /// @param selectors parses a metric selector, or throws IllegalArgumentException
-  public RulesResource(RuleViews rules, Function<String, List<Matcher>> selectors) {
+  public RulesResource(RuleService rules, Function<String, List<Matcher>> selectors) {
     this.rules = rules;
     this.selectors = selectors;
   }
@@ -45,8 +46,7 @@ public final class RulesResource {
     List<String> names = parameters.all("rule_group[]");
     List<String> files = parameters.all("file[]");
     List<RuleGroupView> groups =
-        rules.groups().stream()
-            .filter(group -> group.spec().isWithin(RequestScope.current()))
+        rules.groups(RequestScope.current()).stream()
             .filter(group -> names.isEmpty() || names.contains(group.spec().name()))
             .filter(group -> files.isEmpty() || files.contains(group.spec().file()))
             .map(group -> only(group, filter))
@@ -112,14 +112,7 @@ public final class RulesResource {
   @GET
   @Path("alerts")
   public Response alerts() throws InterruptedException {
-    var alerts = new ArrayList<RuleAlert>();
-    for (RuleGroupView group : rules.groups()) {
-      for (RuleView rule : group.rules()) {
-        alerts.addAll(rule.alerts());
-      }
-    }
-    RequestScope.current()
-        .ifPresent(scope -> alerts.removeIf(alert -> !scope.contains(alert.labels())));
+    List<RuleAlert> alerts = rules.alerts(RequestScope.current());
     return Envelope.data(json -> {
       json.writeStartObject();
       json.writeFieldName("alerts");

@@ -18,8 +18,10 @@ import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.responses.EvaluationsResponse;
 import tocsin.server.responses.RuleFindingsResponse;
 
@@ -28,9 +30,9 @@ import tocsin.server.responses.RuleFindingsResponse;
 @Scoped(Scoping.CONFINED)
 public final class EvaluationsResource {
 
-  private final RuleStatusService rules;
+  private final RuleService rules;
 
-  public EvaluationsResource(RuleStatusService rules) {
+  public EvaluationsResource(RuleService rules) {
     this.rules = rules;
   }
 
@@ -44,7 +46,7 @@ public final class EvaluationsResource {
       @QueryParam("rule") Optional<String> rule)
       throws InterruptedException {
     List<RuleGroupView> groups =
-        rules.groups().stream()
+        rules.groups(RequestScope.current()).stream()
             .filter(each -> group.filter(n -> !n.equals(each.spec().name())).isEmpty())
             .filter(each -> file.filter(n -> !n.equals(each.spec().file())).isEmpty())
             .toList();
@@ -127,15 +129,15 @@ public final class EvaluationsResource {
   @GET
   @Path("report")
   public Response report() throws InterruptedException {
-    List<RuleGroupView> groups = rules.groups();
+    List<RuleGroupView> groups = rules.groups(RequestScope.current());
     return JsonAnswer.of(
         new RuleFindingsResponse(
             rulesWith(AttentionReason.FAILING, groups),
             rulesWith(AttentionReason.MATCHES_NOTHING, groups),
             rulesWith(AttentionReason.NEVER_FIRED, groups),
-            rules.cycles(),
+            rules.cycles(RequestScope.current()),
             Lists.transform(
-                rules.quarantined(),
+                rules.quarantined(RequestScope.current()),
                 file ->
                     new RuleFindingsResponse.Quarantined(
                         file.file(), file.since(), file.lastGoodRuns(), file.reason()))));

@@ -12,19 +12,21 @@ import tocsin.labels.Matcher;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 
 /// Explains why alerts were or were not notified.
 @Path("/api/tocsin/v1/explain")
 @Scoped(Scoping.CONFINED)
 public final class ExplainResource {
-  private final ExplainService service;
+  private final Explanations explanations;
   private final QueryParsing requests;
 
-  public ExplainResource(ExplainService service, Function<String, Matcher> matchers) {
-    this.service = service;
-    this.requests = new QueryParsing(matchers, service.source()::now);
+  public ExplainResource(Explanations explanations, Function<String, Matcher> matchers) {
+    this.explanations = explanations;
+    this.requests = new QueryParsing(matchers, explanations::now);
   }
 
   /// Explains one alert by `fingerprint`, or rules and alerts by `filter` or `receiver`, now or
@@ -43,6 +45,7 @@ public final class ExplainResource {
             throw new IllegalArgumentException(
                 "receiver: cannot be combined with a fingerprint; use a filter");
           }
+          ExplainService service = explanations.service(RequestScope.current());
           ExplainReport report =
               one.isPresent()
                   ? service.explain(one.get(), parameters.time("at"))

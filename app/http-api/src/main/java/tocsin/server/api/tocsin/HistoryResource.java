@@ -20,14 +20,15 @@ import org.jspecify.annotations.Nullable;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
 import tocsin.server.explain.EventLine;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.HistoryCsv;
 import tocsin.server.explain.HistorySearch;
 import tocsin.server.explain.IncidentTimeline;
 import tocsin.server.explain.Parameters;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.responses.EventPageResponse;
 import tocsin.server.responses.TimelineResponse;
 
@@ -39,12 +40,12 @@ public final class HistoryResource {
   private static final int MAX_LIMIT = 10_000;
   private static final int EXPORT_PAGE = 5_000;
 
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final QueryParsing requests;
 
-  public HistoryResource(ExplainSource source, Function<String, Matcher> matchers) {
-    this.source = source;
-    this.requests = new QueryParsing(matchers, source::now);
+  public HistoryResource(Explanations explanations, Function<String, Matcher> matchers) {
+    this.explanations = explanations;
+    this.requests = new QueryParsing(matchers, explanations::now);
   }
 
   /// The newest events as an array, oldest first. The header `X-Tocsin-Complete` is false if some
@@ -55,7 +56,7 @@ public final class HistoryResource {
         uri,
         parameters -> {
           int limit = limit(parameters);
-          var search = new HistorySearch(source, parameters);
+          var search = new HistorySearch(explanations.source(RequestScope.current()), parameters);
           HistorySearch.Page page = search.page("", limit);
           boolean endedEarly = page.lines().size() < limit && !page.next().isEmpty();
           Response body =
@@ -74,7 +75,7 @@ public final class HistoryResource {
         uri,
         parameters -> {
           parameters.requireOrderedRange();
-          var search = new HistorySearch(source, parameters);
+          var search = new HistorySearch(explanations.source(RequestScope.current()), parameters);
           HistorySearch.Page page = search.page(parameters.text("cursor"), limit(parameters));
           return events(search, page.next(), page.lines());
         });
@@ -88,7 +89,7 @@ public final class HistoryResource {
         uri,
         parameters -> {
           parameters.requireOrderedRange();
-          var search = new HistorySearch(source, parameters);
+          var search = new HistorySearch(explanations.source(RequestScope.current()), parameters);
           String format = parameters.text("format").isEmpty() ? "json" : parameters.text("format");
           Response body =
               switch (format) {
@@ -122,7 +123,8 @@ public final class HistoryResource {
     return requests.handle(
         uri,
         parameters -> {
-          IncidentTimeline timeline = IncidentTimeline.of(source, parameters);
+          IncidentTimeline timeline =
+              IncidentTimeline.of(explanations.source(RequestScope.current()), parameters);
           return JsonAnswer.of(
               new TimelineResponse(
                   timeline.warnings(),
@@ -149,7 +151,9 @@ public final class HistoryResource {
         uri,
         parameters -> {
           return JsonAnswer.of(
-              HistorySearch.matching(source, parameters.matchers()).stream()
+              HistorySearch.matching(
+                      explanations.source(RequestScope.current()), parameters.matchers())
+                  .stream()
                   .map(Fingerprint::toString)
                   .toList());
         });

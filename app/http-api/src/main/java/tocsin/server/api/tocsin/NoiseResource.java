@@ -8,31 +8,37 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.function.Function;
 import tocsin.labels.Matcher;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.NoiseAnalysis;
 import tocsin.server.explain.NoiseReport;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.responses.NoiseResponse;
 
 /// The noise report as JSON.
 @Path("/api/tocsin/v1/noise")
 @Scoped(Scoping.CONFINED)
 public final class NoiseResource {
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final QueryParsing requests;
 
-  public NoiseResource(ExplainSource source, Function<String, Matcher> matchers) {
-    this.source = source;
-    this.requests = new QueryParsing(matchers, source::now);
+  public NoiseResource(Explanations explanations, Function<String, Matcher> matchers) {
+    this.explanations = explanations;
+    this.requests = new QueryParsing(matchers, explanations::now);
   }
 
   /// The report for `since`, `until`, `night` and `timeZone`.
   @GET
   public Response report(@Context UriInfo uri) throws InterruptedException {
     return requests.handle(
-        uri, parameters -> JsonAnswer.of(response(NoiseAnalysis.report(source, parameters))));
+        uri,
+        parameters ->
+            JsonAnswer.of(
+                response(
+                    NoiseAnalysis.report(
+                        explanations.source(RequestScope.current()), parameters))));
   }
 
   private static NoiseResponse response(NoiseReport report) {

@@ -17,6 +17,7 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.ProblemService;
 import tocsin.server.responses.ProblemResponse;
 
 /// `/api/tocsin/v1/problems`: what is wrong now.

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import tocsin.labels.Scope;
 import tocsin.server.files.ReplayedFiles;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.ListingMemory;
@@ -57,18 +58,19 @@ public final class ReplayResource {
     /// Builds a replay.
     ///
     /// @throws IllegalArgumentException with every problem of an invalid text
-    Replays.ReplayRequest of(ReplayRange range, Submitted change) throws InterruptedException;
+    Replays.ReplayRequest of(Optional<Scope> scope, ReplayRange range, Submitted change)
+        throws InterruptedException;
 
     /// The loaded rule files.
-    List<String> files();
+    List<String> files(Optional<Scope> scope);
 
     /// The text of a rule file.
     ///
     /// @throws IllegalArgumentException if it is not loaded or cannot be read
-    String text(String file);
+    String text(Optional<Scope> scope, String file);
 
     /// The loaded file that defines an alerting rule.
-    Optional<String> fileOf(String alertName);
+    Optional<String> fileOf(Optional<Scope> scope, String alertName);
   }
 
   /// What a request changes. All else stays as it is loaded.
@@ -122,7 +124,11 @@ public final class ReplayResource {
           Night.parse(
               text(wanted, "night").orElse("22:00-06:00"), text(wanted, "timeZone").orElse("UTC"));
       boolean compares = wanted.path("compare").asBoolean(false);
-      asked = factory.of(new ReplayRange(from, to, compares, night), submitted(wanted));
+      asked =
+          factory.of(
+              RequestScope.current(),
+              new ReplayRange(from, to, compares, night),
+              submitted(wanted));
     } catch (JsonMappingException e) {
       return refused(400, "files: " + e.getOriginalMessage());
     } catch (JsonProcessingException e) {

@@ -34,6 +34,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.server.member.services.RuleService;
 
 /// Filtering and pagination of `GET /api/v1/rules`.
 final class RulesResourceTest {
@@ -92,7 +93,8 @@ final class RulesResourceTest {
             List.of(
                 new Errors(List.of(conventions)),
                 conventions,
-                new RulesResource(() -> GROUPS, Parser::selector)),
+                new RulesResource(
+                    new RuleService(() -> GROUPS, List::of, List::of, List::of), Parser::selector)),
             new PrometheusRegistry());
   }
 

@@ -15,17 +15,21 @@ import tocsin.labels.Labels;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
-import tocsin.rules.RuleMemberView;
 import tocsin.rules.RuleSpec;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.RuleService;
 
-class EvaluationsResourceTest implements RuleStatusService {
+class EvaluationsResourceTest {
   private static final Instant NOW = Instant.parse("2026-01-05T03:00:00Z");
 
   @Test
   void listsTheAlertsThatLateSamplesAffected() throws Exception {
+    var resource =
+        new EvaluationsResource(new RuleService(this::groups, List::of, List::of, List::of));
     var response =
-        new EvaluationsResource(this)
-            .evaluations(Optional.empty(), Optional.empty(), Optional.empty());
+        RequestScope.within(
+            Optional.empty(),
+            () -> resource.evaluations(Optional.empty(), Optional.empty(), Optional.empty()));
     var body = new ByteArrayOutputStream();
     ((StreamingOutput) response.getEntity()).write(body);
     assertThat(body.toString(StandardCharsets.UTF_8))
@@ -35,8 +39,7 @@ class EvaluationsResourceTest implements RuleStatusService {
             """);
   }
 
-  @Override
-  public List<RuleGroupView> groups() {
+  private List<RuleGroupView> groups() {
     var spec =
         new RuleSpec.Alerting(
             "Full", "used", Duration.ZERO, Duration.ZERO, new TreeMap<>(), new TreeMap<>(), 1);
@@ -64,20 +67,5 @@ class EvaluationsResourceTest implements RuleStatusService {
             Optional.of(NOW),
             Duration.ZERO,
             List.of()));
-  }
-
-  @Override
-  public List<List<String>> cycles() {
-    return List.of();
-  }
-
-  @Override
-  public List<Quarantined> quarantined() {
-    return List.of();
-  }
-
-  @Override
-  public List<RuleMemberView> members() {
-    return List.of();
   }
 }

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import tocsin.alert.Alert;
 import tocsin.alert.EventLabels;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.ui.page.Ago;
@@ -82,7 +83,7 @@ public final class AlertPage {
                 .map(name -> new ReceiverLink(name, AlertQuery.ALL.with("receiver", name).href()))
                 .toList(),
             rules
-                .find(alert)
+                .find(RequestScope.current(), alert)
                 .map(rule -> new Graph(rule.expression(), rule.graphHref(snapshot.at()))));
     return render.answer(
         new Page(

@@ -9,19 +9,20 @@ import tocsin.alert.Alert;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
-import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.explain.PostedRule;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.ui.graph.GraphPage;
 import tocsin.server.ui.graph.Queries;
 
 /// Finds the rule behind an alert: a loaded rule or, for an alert from Prometheus, the expression
 /// in its generator URL.
-public record AlertRules(RuleStatusService rules, Queries queries) {
+public record AlertRules(RuleService rules, Queries queries) {
   private static final Duration MARGIN = Duration.ofMinutes(30);
   private static final Duration MAX_GRAPH_RANGE = Duration.ofDays(1);
 
@@ -67,11 +68,11 @@ public record AlertRules(RuleStatusService rules, Queries queries) {
     }
   }
 
-  public Optional<Rule> find(Alert alert) throws InterruptedException {
+  public Optional<Rule> find(Optional<Scope> scope, Alert alert) throws InterruptedException {
     Optional<String> linked = PostedRule.expression(alert);
     Labels series = alert.labels().without(Set.of(Labels.ALERT_NAME));
     Instant from = alert.startsAt().minus(MARGIN);
-    for (RuleGroupView group : rules.groups()) {
+    for (RuleGroupView group : rules.groups(scope)) {
       for (RuleView rule : group.rules()) {
         if (rule.spec() instanceof RuleSpec.Alerting spec
             && spec.name().equals(alert.name())

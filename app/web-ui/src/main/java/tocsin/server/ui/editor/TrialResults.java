@@ -6,6 +6,7 @@ import java.util.Optional;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.ReplayResource.ReplayRange;
+import tocsin.server.http.RequestScope;
 import tocsin.server.replay.ReplaySummary;
 import tocsin.server.replay.Replays;
 import tocsin.server.rulecheck.RuleChecker;
@@ -32,7 +33,7 @@ record TrialResults(Trials trials, Replays replays) {
   record Replayed(String id, Optional<ReplaySummary> verdict) {}
 
   Checked check(RuleGroupSpec group) {
-    RuleChecker checker = trials.checker(group);
+    RuleChecker checker = trials.checker(RequestScope.current(), group);
     List<RuleSpec> rules = group.rules().stream().limit(MAX_CHECKED).toList();
     List<Found> found =
         rules.stream()
@@ -62,7 +63,7 @@ record TrialResults(Trials trials, Replays replays) {
       throws InterruptedException {
     Replays.Job job =
         replays
-            .begin(trials.replay(range, stored, draft))
+            .begin(trials.replay(RequestScope.current(), range, stored, draft))
             .orElseThrow(
                 () -> new IllegalArgumentException("Other replays are waiting; try again later."));
     for (long polls = REPLAY_WAIT.dividedBy(POLL); polls > 0; polls--) {

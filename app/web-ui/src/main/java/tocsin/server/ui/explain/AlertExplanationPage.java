@@ -12,8 +12,10 @@ import tocsin.labels.Fingerprint;
 import tocsin.server.explain.AlertReport;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -23,11 +25,11 @@ import tocsin.server.ui.page.Rendering.Page;
 public final class AlertExplanationPage {
   static final String TITLE = "Why was I (not) paged?";
 
-  private final ExplainService service;
+  private final Explanations explanations;
   private final Rendering render;
 
-  public AlertExplanationPage(ExplainService service, Rendering render) {
-    this.service = service;
+  public AlertExplanationPage(Explanations explanations, Rendering render) {
+    this.explanations = explanations;
     this.render = render;
   }
 
@@ -39,6 +41,7 @@ public final class AlertExplanationPage {
       return render.error(
           404, "Alerts", "No such alert", "A fingerprint has 16 hexadecimal digits.", uri);
     }
+    ExplainService service = explanations.service(RequestScope.current());
     ExplainReport report = service.explain(Fingerprint.parse(text), Optional.empty());
     String verdict = report.isEmpty() ? report.verdict() : headline(report);
     var page =

@@ -14,8 +14,10 @@ import tocsin.labels.Matcher;
 import tocsin.server.explain.ExplainReport;
 import tocsin.server.explain.ExplainService;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 
@@ -23,13 +25,13 @@ import tocsin.server.ui.page.Rendering.Page;
 @Path("/explain")
 @Scoped(Scoping.CONFINED)
 public final class ExplainPage {
-  private final ExplainService service;
+  private final Explanations explanations;
   private final Function<String, List<Matcher>> matchers;
   private final Rendering render;
 
   public ExplainPage(
-      ExplainService service, Function<String, List<Matcher>> matchers, Rendering render) {
-    this.service = service;
+      Explanations explanations, Function<String, List<Matcher>> matchers, Rendering render) {
+    this.explanations = explanations;
     this.matchers = matchers;
     this.render = render;
   }
@@ -39,11 +41,12 @@ public final class ExplainPage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), matchers, service.source().now());
+    var parameters = new Parameters(uri.getQueryParameters(), matchers, explanations.now());
     Optional<ReportView> answer = Optional.empty();
     String problem = "";
     try {
       if (!parameters.matchers().isEmpty() || !parameters.text("receiver").isEmpty()) {
+        ExplainService service = explanations.service(RequestScope.current());
         ExplainReport report = service.explain(parameters);
         answer = Optional.of(ReportView.of(report, report.verdict(), service.source()));
       }

@@ -16,11 +16,12 @@ import java.util.stream.Stream;
 import tocsin.history.Event;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherText;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.HistorySearch;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.page.Choice;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
@@ -39,13 +40,13 @@ public final class HistoryPage {
   private static final List<String> FIELDS =
       List.of("fingerprint", "receiver", "since", "until", "timeZone");
 
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final Function<String, List<Matcher>> matchers;
   private final Rendering render;
 
   public HistoryPage(
-      ExplainSource source, Function<String, List<Matcher>> matchers, Rendering render) {
-    this.source = source;
+      Explanations explanations, Function<String, List<Matcher>> matchers, Rendering render) {
+    this.explanations = explanations;
     this.matchers = matchers;
     this.render = render;
   }
@@ -69,7 +70,7 @@ public final class HistoryPage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), matchers, source.now());
+    var parameters = new Parameters(uri.getQueryParameters(), matchers, explanations.now());
     List<Choice> kinds =
         Choice.of(
             Stream.concat(
@@ -107,7 +108,7 @@ public final class HistoryPage {
     parameters.requireOrderedRange();
     String selection = selection(parameters);
     Parameters resolved = withKinds(parameters, selection);
-    var search = new HistorySearch(source, resolved);
+    var search = new HistorySearch(explanations.source(RequestScope.current()), resolved);
     String cursor = parameters.text("cursor");
     HistorySearch.Page page = search.page(cursor, PAGE_SIZE);
     Link export = link("api/tocsin/v1/history/export", parameters);

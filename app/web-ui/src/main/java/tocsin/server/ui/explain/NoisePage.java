@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import tocsin.pipeline.DeliveryStatus;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.NoiseAnalysis;
 import tocsin.server.explain.NoiseReport;
 import tocsin.server.explain.NoiseReport.Count;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.page.Ago;
@@ -30,11 +31,11 @@ import tocsin.server.ui.page.Rendering.Page;
 public final class NoisePage {
   private static final int MAX_RULES = 200;
 
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final Rendering render;
 
-  public NoisePage(ExplainSource source, Rendering render) {
-    this.source = source;
+  public NoisePage(Explanations explanations, Rendering render) {
+    this.explanations = explanations;
     this.render = render;
   }
 
@@ -67,14 +68,17 @@ public final class NoisePage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), _ -> List.of(), source.now());
+    var parameters = new Parameters(uri.getQueryParameters(), _ -> List.of(), explanations.now());
     Model model;
     try {
       model =
           new Model(
               parameters.asTyped(),
               "",
-              Optional.of(figures(NoiseAnalysis.report(source, parameters))));
+              Optional.of(
+                  figures(
+                      NoiseAnalysis.report(
+                          explanations.source(RequestScope.current()), parameters))));
     } catch (IllegalArgumentException e) {
       model = new Model(parameters.asTyped(), String.valueOf(e.getMessage()), Optional.empty());
     }

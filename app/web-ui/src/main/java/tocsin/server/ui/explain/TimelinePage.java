@@ -12,11 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import tocsin.labels.Matcher;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.explain.IncidentTimeline;
 import tocsin.server.explain.Parameters;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Rendering;
 
@@ -24,13 +25,13 @@ import tocsin.server.ui.page.Rendering;
 @Path("/timeline")
 @Scoped(Scoping.CONFINED)
 public final class TimelinePage {
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final Function<String, List<Matcher>> matchers;
   private final Rendering render;
 
   public TimelinePage(
-      ExplainSource source, Function<String, List<Matcher>> matchers, Rendering render) {
-    this.source = source;
+      Explanations explanations, Function<String, List<Matcher>> matchers, Rendering render) {
+    this.explanations = explanations;
     this.matchers = matchers;
     this.render = render;
   }
@@ -47,10 +48,11 @@ public final class TimelinePage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), matchers, source.now());
+    var parameters = new Parameters(uri.getQueryParameters(), matchers, explanations.now());
     Model model;
     try {
-      IncidentTimeline timeline = IncidentTimeline.of(source, parameters);
+      IncidentTimeline timeline =
+          IncidentTimeline.of(explanations.source(RequestScope.current()), parameters);
       model =
           new Model(
               parameters.asTyped(),
@@ -72,7 +74,7 @@ public final class TimelinePage {
   }
 
   private Step step(IncidentTimeline.Row row) {
-    Instant now = source.now();
+    Instant now = explanations.now();
     return new Step(
         Ago.of(row.at(), now),
         row,

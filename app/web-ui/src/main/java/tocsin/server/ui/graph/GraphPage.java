@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import tocsin.config.web.Role;
 import tocsin.promql.eval.QueryException;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -78,7 +79,10 @@ public final class GraphPage {
       if (!query.expr().isEmpty()) {
         result =
             Optional.of(
-                ResultView.run(query, queries.storageFor(query.storage(), query.expr()), now));
+                ResultView.run(
+                    query,
+                    queries.storageFor(RequestScope.current(), query.storage(), query.expr()),
+                    now));
       }
     } catch (IllegalArgumentException | QueryException e) {
       problem = String.valueOf(e.getMessage());

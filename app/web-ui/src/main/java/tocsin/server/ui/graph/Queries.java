@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSpec;
 
@@ -27,15 +28,12 @@ public interface Queries {
     return Optional.empty();
   }
 
-  /// The storage with this name, or the default if the name is empty.
+  /// What a scope may read of a storage. The expression of a rule gives what that rule sees, so an
+  /// alert's link shows its result although it has only the parameters that Prometheus's has.
   ///
-  /// @throws IllegalArgumentException if there is none
-  Storage storage(String name);
-
-  /// The same as a rule with this expression sees it, if there is such a rule.
-  default Storage storageFor(String name, String expression) {
-    return storage(name);
-  }
+  /// @param name empty for the default storage
+  /// @throws IllegalArgumentException if there is no such storage
+  Storage storageFor(Optional<Scope> scope, String name, String expression);
 
   /// Evaluates queries on one storage.
   interface Storage {

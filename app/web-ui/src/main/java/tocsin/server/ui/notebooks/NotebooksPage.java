@@ -22,6 +22,7 @@ import tocsin.alert.Alert;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
@@ -114,7 +115,9 @@ public final class NotebooksPage {
             "Open its rule's graph from the Rules page instead.",
             uri);
       }
-      draft = Drafts.investigating(alert.get(), rules.find(alert.get()), clock.get());
+      draft =
+          Drafts.investigating(
+              alert.get(), rules.find(RequestScope.current(), alert.get()), clock.get());
     }
     return render.answer(
         unsaved(UUID.randomUUID().toString(), "", draft, "", List.of()), uri, headers);

@@ -13,11 +13,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.util.Map;
 import java.util.Optional;
 import tocsin.problem.ListedProblem;
-import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.ProblemService;
 import tocsin.server.ui.page.Rendering.Page;
 
 /// `/banner`: every open page polls this, which also detects a lost connection.

@@ -24,9 +24,10 @@ import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.server.api.tocsin.AttentionReason;
-import tocsin.server.api.tocsin.RuleStatusService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Link;
@@ -48,11 +49,11 @@ public final class EvaluationsPage {
   /// A page with at most this many rules also lists each evaluation.
   private static final int MAX_DETAILED_RULES = 12;
 
-  private final RuleStatusService rules;
+  private final RuleService rules;
   private final Supplier<Instant> clock;
   private final Rendering render;
 
-  public EvaluationsPage(RuleStatusService rules, Supplier<Instant> clock, Rendering render) {
+  public EvaluationsPage(RuleService rules, Supplier<Instant> clock, Rendering render) {
     this.rules = rules;
     this.clock = clock;
     this.render = render;
@@ -128,7 +129,7 @@ public final class EvaluationsPage {
     String show = parameters.getOrDefault("show", List.of("all")).getFirst();
     String search = parameters.getOrDefault("search", List.of("")).getFirst().strip();
     int page = Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst());
-    Model model = model(rules.groups(), show, search, page);
+    Model model = model(rules.groups(RequestScope.current()), show, search, page);
     return render.answer(
         new Page("evaluations", "Rule evaluations", "Rules", 5, model), uri, headers);
   }
@@ -182,8 +183,8 @@ public final class EvaluationsPage {
 
   private List<String> warnings() throws InterruptedException {
     var warnings = new ArrayList<String>();
-    rules.quarantined().forEach(file -> warnings.add(file.message()));
-    for (List<String> cycle : rules.cycles()) {
+    rules.quarantined(RequestScope.current()).forEach(file -> warnings.add(file.message()));
+    for (List<String> cycle : rules.cycles(RequestScope.current())) {
       warnings.add("Dependency cycle between groups: " + String.join(" → ", cycle));
     }
     return warnings;

@@ -128,7 +128,7 @@ public final class ReplayPage {
   @GET
   public Response form(@Context UriInfo uri, @Context HttpHeaders headers) {
     FormValues typed = FormValues.of(uri.getQueryParameters());
-    List<String> files = replaying.factory().files();
+    List<String> files = replaying.factory().files(RequestScope.current());
     String of = uri.getQueryParameters().getOrDefault("of", List.of("")).getFirst();
     Optional<Replays.ReplayRequest> before =
         replaying.replays().find(of, RequestScope.current()).map(Job::asked);
@@ -138,13 +138,14 @@ public final class ReplayPage {
             ? Optional.of(typed.file())
                 .filter(name -> !name.isEmpty())
                 .or(() -> files.stream().findFirst())
-            : replaying.factory().fileOf(rule);
+            : replaying.factory().fileOf(RequestScope.current(), rule);
     String wrong = "";
     if (before.isPresent()) {
       typed = FormValues.of(before.get());
     } else if (file.isPresent()) {
       try {
-        typed = typed.with(file.get(), replaying.factory().text(file.get()));
+        typed =
+            typed.with(file.get(), replaying.factory().text(RequestScope.current(), file.get()));
       } catch (IllegalArgumentException e) {
         wrong = String.valueOf(e.getMessage());
       }
@@ -153,7 +154,7 @@ public final class ReplayPage {
   }
 
   private Page page(FormValues typed, String rule, String wrong) {
-    List<String> files = replaying.factory().files();
+    List<String> files = replaying.factory().files(RequestScope.current());
     var model =
         new Model(
             files.isEmpty(),
@@ -186,7 +187,9 @@ public final class ReplayPage {
               : Optional.of(new Rules(Optional.of(typed.file()), typed.rules()));
       Optional<String> config = Optional.of(typed.config()).filter(text -> !text.isEmpty());
       Replays.ReplayRequest asked =
-          replaying.factory().of(range, new ReplayResource.Submitted(rules, config));
+          replaying
+              .factory()
+              .of(RequestScope.current(), range, new ReplayResource.Submitted(rules, config));
       Job job =
           replaying
               .replays()

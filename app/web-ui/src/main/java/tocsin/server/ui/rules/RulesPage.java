@@ -28,10 +28,11 @@ import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.group.SourceGroups;
-import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.configs.DocumentKey;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.sources.SourceReport;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
@@ -55,13 +56,12 @@ public final class RulesPage {
   private static final List<String> KINDS =
       List.of("all", "firing", "pending", "inactive", "unhealthy", "recording");
 
-  private final RuleStatusService rules;
+  private final RuleService rules;
   private final Queries queries;
   private final Supplier<Instant> clock;
   private final Rendering render;
 
-  public RulesPage(
-      RuleStatusService rules, Queries queries, Supplier<Instant> clock, Rendering render) {
+  public RulesPage(RuleService rules, Queries queries, Supplier<Instant> clock, Rendering render) {
     this.rules = rules;
     this.queries = queries;
     this.clock = clock;
@@ -150,7 +150,7 @@ public final class RulesPage {
     String kind = parameters.getOrDefault("state", List.of("all")).getFirst();
     String search = parameters.getOrDefault("search", List.of("")).getFirst().strip();
     int page = Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst());
-    Model model = model(rules.groups(), kind, search, page);
+    Model model = model(rules.groups(RequestScope.current()), kind, search, page);
     return render.answer(new Page("rules", "Rules", "Rules", 5, model), uri, headers);
   }
 
@@ -170,7 +170,9 @@ public final class RulesPage {
     return new Model(
         all.isEmpty(),
         !all.isEmpty() && wanted.isEmpty(),
-        rules.quarantined().stream().map(RuleStatusService.Quarantined::message).toList(),
+        rules.quarantined(RequestScope.current()).stream()
+            .map(RuleService.Quarantined::message)
+            .toList(),
         search,
         kind,
         filter.counters(named, KINDS),

@@ -21,10 +21,10 @@ import tocsin.labels.Matcher;
 import tocsin.pipeline.TimeIntervalMuting;
 import tocsin.routing.GroupBy;
 import tocsin.routing.Route;
-import tocsin.server.explain.ExplainSource;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Explanations;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -35,15 +35,15 @@ import tocsin.server.ui.page.Rendering.Page;
 public final class RoutesPage {
   private final Supplier<Route> root;
   private final Function<String, List<Matcher>> matchers;
-  private final ExplainSource source;
+  private final Explanations explanations;
   private final Rendering render;
 
   public RoutesPage(
       Supplier<Route> root,
       Function<String, List<Matcher>> matchers,
-      ExplainSource source,
+      Explanations explanations,
       Rendering render) {
-    this.source = source;
+    this.explanations = explanations;
     this.root = root;
     this.matchers = matchers;
     this.render = render;
@@ -101,15 +101,16 @@ public final class RoutesPage {
   /// A sentence for each route on which nobody would be notified now.
   private List<String> unnotified(List<Route> routes) {
     Optional<TimeIntervalMuting> intervals =
-        source
+        explanations
+            .source(RequestScope.current())
             .running(RequestScope.current())
             .map(config -> new TimeIntervalMuting(config.pipeline().timeIntervals()));
     var sentences = new ArrayList<String>();
     for (Route route : routes) {
       String reason =
-          source.discards(route.receiver())
+          explanations.source(RequestScope.current()).discards(route.receiver())
               ? "it has no integration"
-              : intervals.map(each -> each.why(route, source.now())).orElse("");
+              : intervals.map(each -> each.why(route, explanations.now())).orElse("");
       if (!reason.isEmpty()) {
         sentences.add(route.receiver() + " would notify nobody now: " + reason + ".");
       }

@@ -26,9 +26,9 @@ import tocsin.rules.RuleGroupView.EvaluationView;
 import tocsin.rules.RuleGroupView.History;
 import tocsin.rules.RuleGroupView.RuleView;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.tocsin.RuleStatusService;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
+import tocsin.server.member.services.RuleService;
 import tocsin.server.ui.FakeQueries;
 import tocsin.server.ui.FakeRules;
 import tocsin.server.ui.Site;
@@ -51,8 +51,8 @@ class EvaluationsPageTest {
             List.of(
                 new Errors(List.of()),
                 assets,
-                new RulesPage(rules, new FakeQueries(), () -> NOW, new Rendering(assets)),
-                new EvaluationsPage(rules, () -> NOW, new Rendering(assets))));
+                new RulesPage(rules.service(), new FakeQueries(), () -> NOW, new Rendering(assets)),
+                new EvaluationsPage(rules.service(), () -> NOW, new Rendering(assets))));
   }
 
   @AfterEach
@@ -225,8 +225,8 @@ class EvaluationsPageTest {
     web();
     rules.cycles.add(List.of("a.yml;a", "b.yml;b"));
     rules.quarantined.add(
-        new RuleStatusService.Quarantined(
-            "bad.yml", NOW, RuleStatusService.InForce.LAST_VALID, "bad.yml:1: no"));
+        new RuleService.Quarantined(
+            "bad.yml", NOW, RuleService.InForce.LAST_VALID, "bad.yml:1: no"));
     assertThat(get("/rules/ledger").body())
         .contains("a.yml;a → b.yml;b", "bad.yml has errors since");
     assertThat(get("/rules").body()).contains("bad.yml has errors since", "rules/ledger");

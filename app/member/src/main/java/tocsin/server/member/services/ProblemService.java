@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import com.google.common.base.Suppliers;
 import java.util.List;
@@ -11,19 +11,25 @@ import tocsin.problem.Absence;
 import tocsin.problem.ListedProblem;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
-import tocsin.server.api.tocsin.ProblemService;
 import tocsin.server.member.environment.LoopCalls;
-import tocsin.server.member.services.TeamRouting;
-import tocsin.server.member.services.VisibleRouting;
 
 /// The problems that a scope sees: those with its label, and those of the receivers that only its
 /// alerts reach.
-public record VisibleProblems(
-    Supplier<List<ListedProblem>> all,
-    BiFunction<Absence, String, CompletableFuture<Void>> retirement,
-    TeamRouting routing)
-    implements ProblemService {
-  @Override
+public final class ProblemService {
+  private final Supplier<List<ListedProblem>> all;
+  private final BiFunction<Absence, String, CompletableFuture<Void>> retirement;
+  private final TeamRouting routing;
+
+  public ProblemService(
+      Supplier<List<ListedProblem>> all,
+      BiFunction<Absence, String, CompletableFuture<Void>> retirement,
+      TeamRouting routing) {
+    this.all = all;
+    this.retirement = retirement;
+    this.routing = routing;
+  }
+
+  /// What is wrong now, with the critical problems first.
   public List<ListedProblem> within(Optional<Scope> scope) {
     if (scope.isEmpty()) {
       return all.get();
@@ -42,7 +48,9 @@ public record VisibleProblems(
         .toList();
   }
 
-  @Override
+  /// Ends the problem about something that is gone on purpose, on all members.
+  ///
+  /// @return the problem; empty if the scope has none with that ID
   public Optional<ListedProblem> retire(Optional<Scope> scope, String id, String author)
       throws InterruptedException {
     for (ListedProblem each : within(scope)) {
