@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,16 +22,16 @@ import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
 import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
-import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.Conventions;
-import tocsin.server.api.alertmanager.FakeAlerting;
 import tocsin.server.api.alertmanager.SilencePostHandler;
 import tocsin.server.api.alertmanager.SilenceResource;
 import tocsin.server.api.alertmanager.SilencesResource;
 import tocsin.server.api.alertmanager.StatusResource;
+import tocsin.server.fixture.VirtualMember;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.silence.Silence;
 
 class CliTest {
   private static final String CONFIG =
@@ -51,7 +52,7 @@ class CliTest {
 
   @TempDir private Path folder;
 
-  private final FakeAlerting alerting = new FakeAlerting();
+  @AutoClose private VirtualMember member = new VirtualMember();
   private HttpServer server;
   private Path config;
 
@@ -61,25 +62,24 @@ class CliTest {
     Function<String, Matcher> matchers = parser::one;
     var metrics = new PrometheusRegistry();
     var conventions = new Conventions();
-    var cluster =
-        new ClusterStatus("a", "ready", List.of(new ClusterStatus.Peer("a", "127.0.0.1:1")));
+
     server =
         LoopbackServer.start(
             "",
             List.of(
                 new Errors(List.of(conventions)),
                 conventions,
-                new AlertsResource(alerting, matchers),
+                new AlertsResource(member.services().alerts(), matchers),
                 new AlertPostHandler(
-                    alerting,
+                    member.services().alerts(),
                     parser::accepts,
                     AlertBounds.NONE,
                     AlertPool.small(),
                     new ApiMetrics(metrics)),
-                new SilencesResource(alerting, matchers),
-                new SilencePostHandler(alerting, parser::accepts),
-                new SilenceResource(alerting),
-                new StatusResource(alerting, () -> cluster, matchers, "0.34.0")),
+                new SilencesResource(member.services().silences(), matchers),
+                new SilencePostHandler(member.services().silences(), parser::accepts),
+                new SilenceResource(member.services().silences()),
+                new StatusResource(member.services(), matchers, "0.34.0")),
             metrics);
     config = Files.writeString(folder.resolve("am.yml"), CONFIG);
   }
@@ -107,7 +107,7 @@ class CliTest {
     CliRun found = ask("alert", "Slow");
 
     assertThat(added).isEqualTo(new CliRun(0, "", ""));
-    assertThat(alerting.alerts.getFirst().labels())
+    assertThat(member.alerts().getFirst().labels())
         .isEqualTo(Labels.of("alertname", "Slow", "job", "api"));
     assertThat(found.out())
         .isEqualTo(
@@ -130,13 +130,13 @@ class CliTest {
   void aSilenceIsAddedShownAndExpired() {
     CliRun added = ask("silence", "add", "a=b", "c=~d|e", "-c", "why", "-a", "ada", "-d", "2h");
 
-    assertThat(added).isEqualTo(new CliRun(0, FakeAlerting.ID + "\n", ""));
-    assertThat(ask("silence", "query", "-q").out()).isEqualTo(FakeAlerting.ID + "\n");
+    assertThat(added).isEqualTo(new CliRun(0, VirtualMember.ID + "\n", ""));
+    assertThat(ask("silence", "query", "-q").out()).isEqualTo(VirtualMember.ID + "\n");
     assertThat(ask("silence").out())
-        .contains("ID  ", FakeAlerting.ID + "  a=\"b\" c=~\"d|e\"  20", "ada", "why");
-    assertThat(ask("silence", "expire", FakeAlerting.ID).status()).isZero();
-    assertThat(alerting.silences).isEmpty();
-    assertThat(ask("silence", "expire", FakeAlerting.ID).err())
+        .contains("ID  ", VirtualMember.ID + "  a=\"b\" c=~\"d|e\"  20", "ada", "why");
+    assertThat(ask("silence", "expire", VirtualMember.ID).status()).isZero();
+    assertThat(member.silences()).singleElement().matches(Silence::expired);
+    assertThat(ask("silence", "expire", VirtualMember.SECOND_ID).err())
         .startsWith("amtool: error: [DELETE /silence/{silenceID}][404] deleteSilenceNotF");
   }
 
@@ -144,7 +144,7 @@ class CliTest {
   void aSilenceWithContradictoryMatchersIsAddedWithAWarning() {
     CliRun added = ask("silence", "add", "job=a", "job=b", "-c", "why");
 
-    assertThat(added.out()).isEqualTo(FakeAlerting.ID + "\n");
+    assertThat(added.out()).isEqualTo(VirtualMember.ID + "\n");
     assertThat(added.err()).startsWith("Warning: ").contains("job=\"a\" and job=\"b\"");
   }
 
@@ -160,19 +160,22 @@ class CliTest {
   }
 
   @Test
-  void exportedSilencesCanBeImported() {
+  void exportedSilencesCanBeImported() throws Exception {
     ask("silence", "add", "a=b", "-c", "why", "-a", "ada");
     String json = ask("silence", "-o", "json").out();
-    alerting.silences.clear();
+    stop();
+    member.close();
+    member = new VirtualMember();
+    start();
 
     CliRun imported =
         CliRun.of(
             ConfigDefaults.of(List.of()), json, "silence", "import", "--alertmanager.url=" + url());
 
-    assertThat(imported).isEqualTo(new CliRun(0, FakeAlerting.ID + "\n", ""));
-    assertThat(alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("why");
+    assertThat(imported).isEqualTo(new CliRun(0, VirtualMember.ID + "\n", ""));
+    assertThat(member.silences().getFirst().comment()).isEqualTo("why");
     assertThat(ask("silence", "import").err()).contains("couldn't unmarshal");
-    assertThat(importing(json + json).out()).isEqualTo((FakeAlerting.ID + "\n").repeat(2));
+    assertThat(importing(json + json).out()).isEqualTo((VirtualMember.ID + "\n").repeat(2));
     assertThat(importing(json + "{}").err()).contains("expected a list of silences on line");
   }
 
@@ -191,13 +194,15 @@ class CliTest {
   void aCurlyQuoteInAMatcherIsAnError() {
     assertThat(ask("silence", "add", "-c", "why", "env=\u201cprod\u201d").err())
         .contains("curly quote");
-    assertThat(alerting.silences).isEmpty();
+    assertThat(member.silences()).isEmpty();
   }
 
   @Test
   void theClusterAndTheConfigurationAreShown() {
     assertThat(ask("cluster").out()).isEqualTo("Cluster Status:  ready\nNode Name:       a\n");
-    assertThat(ask("config").out()).isEqualTo("route:\n  receiver: team-x\n\n");
+    assertThat(ask("config").out())
+        .isEqualTo(member.services().member().pipeline().config().printed() + "\n")
+        .contains("route:\n  receiver: team-x\n");
     assertThat(ask("config", "-o", "json").out()).startsWith("{\"cluster\":{");
     assertThat(ask("cluster", "-o", "extended").out())
         .endsWith("\nAddress      Name\n127.0.0.1:1  a  \n");
@@ -285,9 +290,9 @@ class CliTest {
     var defaults = ConfigDefaults.of(List.of(folder.resolve("none.yml"), file));
 
     CliRun.of(defaults, "", "silence", "add", "a=b");
-    assertThat(alerting.silences.get(FakeAlerting.ID).createdBy()).isEqualTo("ada");
+    assertThat(member.silences().getFirst().createdBy()).isEqualTo("ada");
     CliRun.of(defaults, "", "silence", "add", "a=b", "--author=bob");
-    assertThat(alerting.silences.get(FakeAlerting.ID).createdBy()).isEqualTo("bob");
+    assertThat(member.silences().getLast().createdBy()).isEqualTo("bob");
   }
 
   @Test

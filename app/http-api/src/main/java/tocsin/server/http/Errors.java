@@ -21,6 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.durable.NotDurableException;
 import tocsin.memory.MemoryLimitException;
+import tocsin.server.member.services.OutsideScopeException;
 
 /// Maps exceptions to responses in the error format of the requested API. Overload becomes 503.
 public final class Errors implements ExceptionMapper<Throwable> {
@@ -52,6 +53,9 @@ public final class Errors implements ExceptionMapper<Throwable> {
       return response.hasEntity() || response.getStatus() < 400
           ? response
           : failed.answer(response.getStatus(), allowed(response));
+    }
+    if (thrown instanceof OutsideScopeException) {
+      return failed.shape().forbidden(RequestScope.refusal(String.valueOf(thrown.getMessage())));
     }
     if (thrown instanceof RoleException) {
       return failed.shape().forbidden(String.valueOf(thrown.getMessage()));

@@ -56,12 +56,10 @@ public final class RequestScope {
     request.granted = narrowed;
   }
 
-  /// The exception that responds with 403 because something is outside the caller's scope.
-  ///
-  /// @param problem continues "user "ann" has the role editor for namespace="shop", and"
-  public static RuntimeException refusal(String problem) {
+  /// The message for a request that concerns something outside its scope.
+  static String refusal(String problem) {
     RequestScope request = CURRENT.get();
-    return new RoleException(request.caller, Objects.requireNonNull(request.granted), problem);
+    return RoleException.message(request.caller, Objects.requireNonNull(request.granted), problem);
   }
 
   /// The tenants that the current request names in its header.

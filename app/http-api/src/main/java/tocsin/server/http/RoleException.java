@@ -18,7 +18,11 @@ final class RoleException extends RuntimeException {
 
   /// The caller has the role, but in too narrow a scope.
   RoleException(Caller caller, Grant held, String problem) {
-    super("user \"%s\" has the role %s, and %s".formatted(caller.name(), held, problem));
+    super(message(caller, held, problem));
+  }
+
+  static String message(Caller caller, Grant held, String problem) {
+    return "user \"%s\" has the role %s, and %s".formatted(caller.name(), held, problem);
   }
 
   /// The key of the web configuration that gives a caller its role.

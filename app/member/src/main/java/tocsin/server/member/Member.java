@@ -59,6 +59,7 @@ public final class Member {
   /// The pause after a search grows by this many times its duration, up to a minute.
   private static final int SEARCH_PAUSE = 50;
 
+  private final MemberSettings settings;
   private final Environment environment;
   private final ActiveConfiguration config;
   private final StorePart store;
@@ -90,6 +91,7 @@ public final class Member {
 
   private Member(MemberSettings settings, Environment environment, ActiveConfiguration config)
       throws StartException, InterruptedException {
+    this.settings = settings;
     this.environment = environment;
     this.config = config;
     store = StorePart.open(settings.store(), environment);
@@ -331,6 +333,14 @@ public final class Member {
   /// Ends the alarm about something that is gone on purpose, on all members.
   public CompletableFuture<Void> retire(Absence absence, String author) {
     return problems.retire(absence, author);
+  }
+
+  public MemberSettings settings() {
+    return settings;
+  }
+
+  public Environment environment() {
+    return environment;
   }
 
   public SourcesPart sources() {

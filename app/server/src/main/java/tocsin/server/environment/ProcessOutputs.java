@@ -19,6 +19,7 @@ import tocsin.server.member.environment.StartException;
 import tocsin.server.metrics.ProcessMetrics;
 import tocsin.server.shadow.AlertmanagerClient;
 import tocsin.server.trends.TrendSearches;
+import tocsin.silence.Silence;
 
 /// The real receivers and Alertmanagers, with the telemetry that watches them.
 public record ProcessOutputs(
@@ -70,5 +71,10 @@ public record ProcessOutputs(
   @Override
   public <T> CompletableFuture<T> ingest(List<Alert> alerts, Supplier<CompletableFuture<T>> store) {
     return telemetry.ingest(alerts, store);
+  }
+
+  @Override
+  public void silenceChanged(Optional<Silence> before, Optional<Silence> after) {
+    telemetry.silenceChanged(before, after);
   }
 }

@@ -222,7 +222,6 @@ public final class Assembly {
     HttpSettings web = WebSetup.settings(options.web()).withMemory(budget).allowing(otherSites);
     List<Object> pages =
         routes.pages(
-            external,
             web.prefix(),
             new ControlPages(reloader, readiness, () -> StalledLoops.now(console.loops())));
     member.awaitPeers();

@@ -4,35 +4,28 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import tocsin.config.OwnFilePrinter;
-import tocsin.config.settings.Scopes;
-import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
 import tocsin.labels.Scope;
 import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryUse;
-import tocsin.pipeline.SilenceAutomation;
+import tocsin.notify.Receiver;
 import tocsin.promql.parse.Parser;
-import tocsin.server.adapters.ClusterStatuses;
 import tocsin.server.adapters.ConsolePart;
 import tocsin.server.adapters.LoadedRuleSource;
 import tocsin.server.adapters.MemberReplayFactory;
 import tocsin.server.adapters.MemberTrials;
-import tocsin.server.adapters.PipelineAckService;
-import tocsin.server.adapters.PipelineAlerting;
-import tocsin.server.adapters.PipelineOutboxService;
 import tocsin.server.adapters.RefusedRequests;
 import tocsin.server.api.alertmanager.AlertBounds;
 import tocsin.server.api.alertmanager.AlertPostHandler;
-import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.api.alertmanager.AlertsResource;
 import tocsin.server.api.alertmanager.ApiMetrics;
+import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.alertmanager.Conventions;
 import tocsin.server.api.alertmanager.GroupsResource;
 import tocsin.server.api.alertmanager.SilencePostHandler;
@@ -68,14 +61,8 @@ import tocsin.server.api.prometheus.RulesResource;
 import tocsin.server.api.prometheus.SeriesResource;
 import tocsin.server.api.prometheus.TargetsResource;
 import tocsin.server.api.prometheus.WriteResource;
-import tocsin.server.api.scopes.ScopedAlerting;
-import tocsin.server.api.scopes.ScopedOutbox;
-import tocsin.server.api.scopes.ScopedSilences;
-import tocsin.server.api.silences.LoopSilenceService;
 import tocsin.server.api.silences.PolicyResource;
 import tocsin.server.api.silences.RecurringResource;
-import tocsin.server.api.silences.SilenceService;
-import tocsin.server.api.tocsin.AckService;
 import tocsin.server.api.tocsin.AcksResource;
 import tocsin.server.api.tocsin.ClusterResource;
 import tocsin.server.api.tocsin.EvaluationsResource;
@@ -87,10 +74,7 @@ import tocsin.server.api.tocsin.NoiseResource;
 import tocsin.server.api.tocsin.NotesResource;
 import tocsin.server.api.tocsin.OpsgeniePingResource;
 import tocsin.server.api.tocsin.OutboxResource;
-import tocsin.server.api.tocsin.OutboxService;
-import tocsin.server.api.tocsin.PageService;
 import tocsin.server.api.tocsin.PagesResource;
-import tocsin.server.api.tocsin.PeerProgress;
 import tocsin.server.api.tocsin.ProblemsResource;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.api.tocsin.ReplayResource;
@@ -110,17 +94,17 @@ import tocsin.server.flags.Options;
 import tocsin.server.http.ClientWatch;
 import tocsin.server.http.ControlPages;
 import tocsin.server.http.Errors;
+import tocsin.server.http.ListingMemory;
 import tocsin.server.http.MetricsPage;
-import tocsin.server.http.RequestScope;
 import tocsin.server.member.Member;
+import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.rules.RuleAlertSink;
 import tocsin.server.member.samples.SampleIngestion;
 import tocsin.server.member.services.Explanations;
 import tocsin.server.member.services.HistoryPart;
 import tocsin.server.member.services.PipelineExplainSource;
-import tocsin.server.member.services.ProblemService;
 import tocsin.server.member.services.RuleService;
-import tocsin.server.member.services.TeamRouting;
+import tocsin.server.member.services.Services;
 import tocsin.server.metrics.GaugeReading;
 import tocsin.server.metrics.RequestMetrics;
 import tocsin.server.metrics.RunbooksMetric;
@@ -137,11 +121,8 @@ import tocsin.server.ui.actions.MessageActions;
 import tocsin.server.ui.actions.SlackResource;
 import tocsin.server.ui.actions.TwilioResource;
 import tocsin.server.ui.editor.RuleEditor;
-import tocsin.server.ui.oncall.OnCallPage;
-import tocsin.server.ui.page.TeamPicker;
 import tocsin.server.ui.rules.ReplayPage;
 import tocsin.server.ui.status.Build;
-import tocsin.server.ui.status.Received;
 import tocsin.storage.local.LocalStore;
 import tocsin.storage.replication.ReplicationStatus;
 import tocsin.version.Version;
@@ -169,28 +150,19 @@ record HttpRoutes(
 
   /// All resources and handlers.
   ///
-  /// @param externalUrl where people reach this installation
   /// @param prefix the path below which the routes are served
-  List<Object> pages(String externalUrl, String prefix, ControlPages control) {
-    var conventions = new Conventions();
-    var promConventions = new PromConventions();
+  List<Object> pages(String prefix, ControlPages control) {
+    String externalUrl = member.settings().externalUrl();
+    var services =
+        Services.of(
+            member,
+            history(),
+            console.notebooks(),
+            rules,
+            new Explanations(recorded(), this::ruleSource),
+            ListingMemory::reserve);
+    var parser = new MatcherParser(options.matchers(), "api");
     var inbox = new Inbox(member.pipeline().loop());
-    List<Object> pages = new ArrayList<>();
-    pages.add(new Errors(List.of(conventions, promConventions)));
-    pages.add(conventions);
-    pages.add(promConventions);
-    pages.addAll(alertmanagerApi(externalUrl));
-    OutboxService outbox =
-        new ScopedOutbox(
-            new PipelineOutboxService(member.pipeline(), history(), routing(), externalUrl),
-            routing());
-    pages.add(new OutboxResource(outbox));
-    pages.add(new ReceiversResource(outbox));
-    Forwarding forwarding = storages.forwarding();
-    pages.add(forwarding);
-    pages.addAll(prometheusApi(forwarding));
-    configApi().ifPresent(configs -> pages.addAll(configApi(configs)));
-    pages.add(inbox);
     var making =
         new MemberReplayFactory(
             member.config(),
@@ -201,67 +173,44 @@ record HttpRoutes(
             alerts -> RuleAlertSink.labelled(member.config().settings(), alerts),
             member.pipeline().onCallHost().rosters(),
             externalUrl);
-    pages.addAll(
-        UserInterface.pages(
-            shown(inbox, outbox, making),
-            Optional.of(shadowRules.shadow()),
-            ruleEditor(making),
-            Optional.of(
-                new OnCallPage.Ports(
-                    member.pipeline().onCallHost().rosters(),
-                    member.onCall().calendars(),
-                    member.onCall().heartbeats(),
-                    member.pipeline().loop(),
-                    pageService(externalUrl)))));
-    pages.add(
-        new ClusterResource(
-            member.mesh()::inDetail,
-            member.mesh().reachability(),
-            () -> cluster().get().status(),
-            member.rules()::members,
-            Version.TOCSIN));
-    pages.add(new EvaluationsResource(rules));
-    pages.add(new ReplayResource(replays, making, member.clock()));
-    pages.add(new ShadowResource(member.pipeline().shadow()));
-    pages.add(new ShadowRulesResource(shadowRules.shadow()));
-    pages.add(slackActions());
-    pages.add(
-        new TwilioResource(
-            () -> member.pipeline().config().pipeline().receivers(),
-            new PipelineAckService(member.pipeline())::reply));
-    pages.add(
-        new BackupResource(
-            new BackupSource(
-                options.storage().path(),
-                DataFormat.VERSION,
-                member.mesh()::snapshot,
-                member.store().store(),
-                member.clock(),
-                this::stateSince,
-                () ->
-                    member
-                        .ingestion()
-                        .replicationStatus()
-                        .map(ReplicationStatus::isComplete)
-                        .orElse(true)),
-            cluster()));
-    pages.add(new OpenApiResource(externalUrl));
-    pages.add(new SchemasResource());
+    var conventions = new Conventions();
+    var promConventions = new PromConventions();
+    Forwarding forwarding = storages.forwarding();
     RunbooksMetric.register(registry, externalUrl);
-    pages.add(new MetricsPage(registry));
-    pages.add(control);
+
+    var pages = new ArrayList<Object>();
+    Collections.addAll(
+        pages,
+        new Errors(List.of(conventions, promConventions)),
+        conventions,
+        promConventions,
+        forwarding,
+        inbox);
+    pages.addAll(alertmanagerApi(services, parser));
+    pages.addAll(tocsinApi(services, parser, making));
+    pages.addAll(prometheusApi(forwarding));
+    configApi().ifPresent(configs -> pages.addAll(configApi(configs)));
+    pages.addAll(userInterface(services, inbox, making));
+    Collections.addAll(
+        pages,
+        new OpenApiResource(externalUrl),
+        new SchemasResource(),
+        new MetricsPage(registry),
+        control);
     pages.addAll(control.probes());
-    pages.add(new RequestMetrics(prefix, registry));
-    pages.add(new RefusedRequests(prefix, member.pipeline().rejectedAlerts(), member::postRefused));
-    pages.add(telemetry.requestHandler());
     // The last handler is the outermost.
+    Collections.addAll(
+        pages,
+        new RequestMetrics(prefix, registry),
+        new RefusedRequests(prefix, member.pipeline().rejectedAlerts(), member::postRefused),
+        telemetry.requestHandler());
     configApi().ifPresent(configs -> pages.add(new MimirMount(prefix, configs)));
     return pages;
   }
 
   /// Empty without `--web.enable-config-api`.
   private Optional<ConfigService> configApi() {
-    return Optional.of(member.storedConfigs()).filter(_ -> options.web().configApi());
+    return options.web().configApi() ? Optional.of(member.storedConfigs()) : Optional.empty();
   }
 
   private List<Object> configApi(ConfigService configs) {
@@ -275,10 +224,6 @@ record HttpRoutes(
         new VersionsResource(configs));
   }
 
-  private ClusterStatuses cluster() {
-    return new ClusterStatuses(member.mesh());
-  }
-
   /// The history is the whole cluster's and is restored with a backup, so only a total loss moves
   /// its start. The age of the directory stands in where the history's retention is short.
   private Instant stateSince() throws IOException {
@@ -290,103 +235,88 @@ record HttpRoutes(
     return new HistoryPart(stored.disk(), stored.replication(), member.mesh());
   }
 
-  private SilenceService silences() {
-    SilenceAutomation automation = member.silences().automation();
-    return new LoopSilenceService(
-        member.silences().loop(),
-        automation.recurring(),
-        automation::settings,
-        member.clock()::instant);
-  }
-
-  private TeamRouting routing() {
-    return new TeamRouting(
-        () -> member.pipeline().config().pipeline().route(),
-        () -> member.config().teams().inForce());
-  }
-
-  private Alerting alerting() {
-    return new ScopedAlerting(
-        new PipelineAlerting(member.pipeline(), telemetry), routing(), member.teams().quotas());
-  }
-
-  private AckService acks() {
-    return new PipelineAckService(member.pipeline());
-  }
-
-  private PageService pageService(String externalUrl) {
-    return new PageService(
-        member.pipeline().pipeline(),
-        member.pipeline().loop(),
-        alerting(),
-        member.mesh()::peersRouteDirectAlerts,
-        externalUrl);
-  }
-
   private AlertBounds alertBounds() {
     Options.AlertSize size = options.alerts().size();
     return new AlertBounds(
         size.maxLabels(), size.maxNameBytes(), size.maxValueBytes(), size.maxBytes());
   }
 
-  private List<Object> alertmanagerApi(String externalUrl) {
-    Alerting alerting = alerting();
-    Explanations explain = explanations();
-    var parser = new MatcherParser(options.matchers(), "api");
-    Function<String, Matcher> matchers = parser::one;
-    var metrics = new ApiMetrics(registry);
-    List<Object> pages = new ArrayList<>();
-    pages.add(new AlertsResource(alerting, matchers));
-    pages.add(
+  private List<Object> alertmanagerApi(Services services, MatcherParser parser) {
+    return List.of(
+        new AlertsResource(services.alerts(), parser::one),
         new AlertPostHandler(
-            alerting,
+            services.alerts(),
             parser::accepts,
             alertBounds(),
             member.pipeline().pipeline().pool(),
-            metrics));
-    pages.add(new GroupsResource(alerting, matchers));
-    pages.add(new SilencesResource(alerting, matchers));
-    pages.add(new SilencePostHandler(alerting, parser::accepts));
-    pages.add(new SilenceResource(alerting));
-    pages.add(new RecurringResource(new ScopedSilences(silences()), matchers));
-    pages.add(new PolicyResource(silences()));
-    pages.add(
-        new SchedulesResource(
-            member.pipeline().onCallHost().rosters(),
-            member.pipeline().loop(),
-            pageService(externalUrl)));
-    var heartbeats = new HeartbeatsResource(member.onCall().heartbeats(), member.pipeline().loop());
-    pages.add(heartbeats);
+            new ApiMetrics(registry)),
+        new GroupsResource(services.alerts(), parser::one),
+        new SilencesResource(services.silences(), parser::one),
+        new SilencePostHandler(services.silences(), parser::accepts),
+        new SilenceResource(services.silences()),
+        new StatusResource(services, parser::one, Version.ALERTMANAGER));
+  }
+
+  private List<Object> tocsinApi(
+      Services services, MatcherParser parser, MemberReplayFactory making) {
+    MeshPart mesh = member.mesh();
+    Supplier<List<Receiver>> receivers = () -> services.receivers().list(Optional.empty());
+    var heartbeats = new HeartbeatsResource(services.heartbeats());
     var senders =
         new EventSenders(
             () -> member.config().settings().eventSenders(),
-            member.mesh()::isSettled,
+            mesh::isSettled,
             member.pipeline().pipeline().events(),
             member.pipeline().loop(),
             alertBounds());
-    pages.add(new EnqueueResource(senders));
-    pages.add(new EventsResource(senders, acks(), parser));
-    pages.add(new SourcesResource(member.sources()::report));
-    pages.add(new ProblemsResource(problems()));
-    pages.add(new OpsgeniePingResource(heartbeats));
-    pages.add(new AcksResource(acks(), alerting, matchers));
-    pages.add(new NotesResource(acks(), alerting, matchers));
-    pages.add(new PagesResource(pageService(externalUrl), acks(), matchers));
-    pages.add(new ExplainResource(explain, matchers));
-    pages.add(new NoiseResource(explain, matchers));
-    pages.add(new HistoryResource(explain, matchers));
-    pages.add(new StatusResource(alerting, cluster(), matchers, Version.ALERTMANAGER));
-    return pages;
+    return List.of(
+        new RecurringResource(services.recurringSilences(), parser::one),
+        new PolicyResource(services.silences()),
+        new SchedulesResource(services.schedules()),
+        heartbeats,
+        new OpsgeniePingResource(heartbeats),
+        new EnqueueResource(senders),
+        new EventsResource(senders, services.acks(), parser),
+        new SourcesResource(member.sources()::report),
+        new ProblemsResource(services.problems()),
+        new AcksResource(services.acks(), services.alerts(), parser::one),
+        new NotesResource(services.acks(), services.alerts(), parser::one),
+        new PagesResource(services.pages(), services.acks(), services.alerts(), parser::one),
+        new ExplainResource(services.explanations(), parser::one),
+        new NoiseResource(services.explanations(), parser::one),
+        new HistoryResource(services.explanations(), parser::one),
+        new OutboxResource(services.outbox()),
+        new ReceiversResource(services.receivers(), services.previews()),
+        new ClusterResource(
+            mesh::inDetail,
+            mesh.reachability(),
+            () -> ClusterStatus.of(mesh).status(),
+            member.rules()::members,
+            Version.TOCSIN),
+        new EvaluationsResource(rules),
+        new ReplayResource(replays, making, member.clock()),
+        new ShadowResource(member.pipeline().shadow()),
+        new ShadowRulesResource(shadowRules.shadow()),
+        new SlackResource(
+            receivers,
+            services.routing()::receiverScopes,
+            new MessageActions(services),
+            member.pipeline().shadow().isPresent(),
+            registry),
+        new TwilioResource(receivers, services.acks()::reply),
+        new BackupResource(backup(), () -> ClusterStatus.of(mesh)));
   }
 
-  private SlackResource slackActions() {
-    var actions = new MessageActions(alerting(), acks(), routing().root());
-    return new SlackResource(
-        () -> member.pipeline().config().pipeline().receivers(),
-        () -> routing().receiverScopes(member.config().serverRouting().pipeline().receivers()),
-        actions,
-        member.pipeline().shadow().isPresent(),
-        registry);
+  private BackupSource backup() {
+    return new BackupSource(
+        options.storage().path(),
+        DataFormat.VERSION,
+        member.mesh()::snapshot,
+        member.store().store(),
+        member.clock(),
+        this::stateSince,
+        () ->
+            member.ingestion().replicationStatus().map(ReplicationStatus::isComplete).orElse(true));
   }
 
   private List<Object> prometheusApi(Forwarding forwarding) {
@@ -433,10 +363,6 @@ record HttpRoutes(
     return configApi().map(configs -> new RuleEditor(configs, trials, replays));
   }
 
-  private Explanations explanations() {
-    return new Explanations(recorded(), this::ruleSource);
-  }
-
   private LoadedRuleSource ruleSource(Optional<Scope> scope) {
     return new LoadedRuleSource(
         scope,
@@ -458,79 +384,28 @@ record HttpRoutes(
         budget.pool(MemoryUse.QUERIES));
   }
 
-  private UserInterface.Ports shown(Inbox inbox, OutboxService outbox, MemberReplayFactory making) {
+  private List<Object> userInterface(Services services, Inbox inbox, MemberReplayFactory making) {
     var versions = new LinkedHashMap<String, String>();
     versions.put("Tocsin", Version.TOCSIN);
     versions.put("Alertmanager API", Version.ALERTMANAGER);
     versions.put("Prometheus API", Version.PROMETHEUS);
     versions.put("Java", System.getProperty("java.version"));
-    return new UserInterface.Ports(
-        alerting(),
-        member.pipeline().shadow(),
-        cluster(),
-        () -> PeerProgress.of(member.mesh().inDetail()),
-        this::missingPeers,
-        rules,
-        member.sources()::report,
-        new ReplayPage.Replaying(replays, making),
-        storages.consoleQueries(),
-        explanations(),
-        acks(),
-        () -> routing().visibleRoot(RequestScope.current()),
-        () -> inbox.notifications().stream().map(HttpRoutes::received).toList(),
-        outbox,
-        new MatcherParser(options.matchers(), "ui")::list,
+    var build =
         new Build(
             started,
             versions,
             reader::refused,
             member.memory()::problems,
-            () -> OwnFilePrinter.print(member.config().current().ownText())),
-        new ScopedSilences(silences()),
-        console.notebooks(),
-        member.teams(),
-        this::teamNames,
-        problems(),
-        console.submissions());
-  }
-
-  /// A sentence for each member that is missing.
-  private List<String> missingPeers() {
-    var byAddress = new TreeMap<String, String>();
-    member
-        .mesh()
-        .absentPeers()
-        .forEach(peer ->
-            byAddress.put(
-                peer.address(),
-                peer.text() + (peer.hasLeft() ? " was stopped" : " does not respond")));
-    member
-        .mesh()
-        .reachability()
-        .unreachable()
-        .forEach(peer -> byAddress.put(peer.address(), peer.message()));
-    return List.copyOf(byAddress.values());
-  }
-
-  private ProblemService problems() {
-    return new ProblemService(member::problems, member::retire, routing());
-  }
-
-  private Optional<TeamPicker.Teams> teamNames() {
-    Scopes scopes = member.config().scopes();
-    var names = new TreeSet<>(scopes.teams().keySet());
-    member
-        .config()
-        .teams()
-        .inForce()
-        .documents()
-        .forEach(each -> each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
-    return names.isEmpty() && !scopes.enabled()
-        ? Optional.empty()
-        : Optional.of(new TeamPicker.Teams(scopes.label(), names));
-  }
-
-  private static Received received(Inbox.Entry entry) {
-    return new Received(entry.at(), entry.receiver(), entry.status(), entry.title(), entry.body());
+            () -> OwnFilePrinter.print(member.config().current().ownText()));
+    return UserInterface.pages(
+        services,
+        new MatcherParser(options.matchers(), "ui")::list,
+        console.submissions(),
+        storages.consoleQueries(),
+        new ReplayPage.Replaying(replays, making),
+        ruleEditor(making),
+        Optional.of(shadowRules.shadow()),
+        inbox,
+        build);
   }
 }

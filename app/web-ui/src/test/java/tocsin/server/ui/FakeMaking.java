@@ -1,8 +1,12 @@
 package tocsin.server.ui;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import tocsin.history.EventStore;
 import tocsin.labels.Scope;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineOptions;
@@ -32,7 +36,7 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
     var input =
         new Input(
             new MemorySeries(),
-            new Recording(EmptyExplainSource.history(), Set.of("Always")),
+            new Recording(noHistory(), Set.of("Always")),
             range.from(),
             range.to(),
             range.night(),
@@ -76,5 +80,13 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
       throw new IllegalArgumentException("no rule file " + file + " is loaded");
     }
     return RUNS;
+  }
+
+  private static EventStore noHistory() {
+    try {
+      return EventStore.read(Path.of("no-history"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

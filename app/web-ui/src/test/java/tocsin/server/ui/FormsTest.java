@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.fixture.VirtualMember;
 
 /// What all forms share, with second taps and second users.
 class FormsTest {
-  private static final String SILENCE = "/silences/" + FakeAlerting.ID;
-  private static final Instant NOW = FakeAlerting.NOW;
+  private static final String SILENCE = "/silences/" + VirtualMember.ID;
+  private static final Instant NOW = VirtualMember.NOW;
 
   private final Site site = new Site();
 
@@ -60,7 +60,7 @@ class FormsTest {
   }
 
   private Duration length() {
-    return Duration.between(NOW, site.alerting.silences.get(FakeAlerting.ID).endsAt());
+    return Duration.between(NOW, site.member.silences().getFirst().endsAt());
   }
 
   private Alert fire(String name, String severity, int minutesAgo) {
@@ -74,7 +74,7 @@ class FormsTest {
             start,
             "",
             false);
-    site.alerting.alerts.add(alert);
+    site.member.fire(alert);
     return alert;
   }
 
@@ -133,10 +133,11 @@ class FormsTest {
   @Test
   void aRefusedFormMayBeSentAgain() {
     String form = "page-id=1&by=1h";
-    var silence = site.alerting.silences.remove(FakeAlerting.ID);
-    assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(404);
-    site.alerting.silences.put(FakeAlerting.ID, silence);
-    assertThat(post(SILENCE + "/extend", form).statusCode()).isEqualTo(303);
+    String extend = "/silences/" + VirtualMember.SECOND_ID + "/extend";
+    assertThat(post(extend, form).statusCode()).isEqualTo(404);
+
+    post("/silences/new", "filter=a%3Dc&createdBy=ana&comment=second&duration=1h");
+    assertThat(post(extend, form).statusCode()).isEqualTo(303);
   }
 
   @Test
@@ -153,7 +154,7 @@ class FormsTest {
         SILENCE + "/edit",
         draft + field(refused.body(), "version") + "&" + field(refused.body(), "ends"));
     assertThat(length()).isEqualTo(Duration.ofMinutes(330));
-    assertThat(site.alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("OPS-12");
+    assertThat(site.member.silences().getFirst().comment()).isEqualTo("OPS-12");
   }
 
   @Test

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.http.HttpResponse;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,18 +16,29 @@ import tocsin.problem.Absence;
 import tocsin.problem.ListedProblem;
 import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
+import tocsin.server.member.services.ProblemService;
+import tocsin.server.ui.page.Banner;
+import tocsin.server.ui.page.BannerPage;
 
 /// The banner, and the page with its details.
 class HealthPageTest {
   @AutoClose private final Site site = new Site();
+  private final List<ListedProblem> problems = new CopyOnWriteArrayList<>();
 
   @BeforeEach
   void start() throws Exception {
-    site.start();
+    var service =
+        new ProblemService(() -> problems, this::forget, site.member.services().routing());
+    site.start(List.of(new BannerPage(service, Site.rendering(new Banner(service::within)))));
+  }
+
+  private CompletableFuture<Void> forget(Absence absence, String author) {
+    problems.removeIf(each -> each.absence().equals(Optional.of(absence)));
+    return CompletableFuture.completedFuture(null);
   }
 
   private void list(Problem problem, Optional<Absence> absence) {
-    site.problems.add(new ListedProblem(problem, Instant.EPOCH, Optional.empty(), absence));
+    problems.add(new ListedProblem(problem, Instant.EPOCH, Optional.empty(), absence));
   }
 
   @Test

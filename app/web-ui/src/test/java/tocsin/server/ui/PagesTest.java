@@ -22,18 +22,19 @@ import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleSpec;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
-import tocsin.server.api.alertmanager.Alerting.Status;
-import tocsin.server.api.alertmanager.FakeAlerting;
-import tocsin.server.ui.status.Received;
+import tocsin.server.api.alertmanager.ClusterStatus;
+import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.fixture.OutboxScenario;
+import tocsin.server.fixture.VirtualMember;
+import tocsin.server.ui.status.ClusterOverview;
+import tocsin.server.ui.status.StatusPages;
+import tocsin.silence.Silence;
 
 class PagesTest {
-  private static final Instant NOW = FakeAlerting.NOW;
+  private static final Instant NOW = VirtualMember.NOW;
 
   private final Site site = new Site();
-  private final FakeAlerting alerting = site.alerting;
-  private final FakeRules rules = site.rules;
-  private final List<Received> received = site.received;
+  private final VirtualMember member = site.member;
 
   @BeforeEach
   void start() throws Exception {
@@ -58,7 +59,7 @@ class PagesTest {
   }
 
   private void fires(Labels labels, Labels annotations) {
-    alerting.alerts.add(
+    member.fire(
         new Alert(
             labels,
             annotations,
@@ -135,12 +136,17 @@ class PagesTest {
 
   @Test
   void aSilencedAlertIsCountedAsSuchAndNamesItsSilence() throws Exception {
-    alerting.status = new Status("suppressed", List.of(), List.of(), List.of("s-1"));
+    post(
+        "/silences/new",
+        "filter=alertname%3DSlow&duration=1h&createdBy=ada&comment=c",
+        "Sec-Fetch-Site",
+        "same-origin");
     fires("alertname", "Slow");
 
     String page = get("/?state=silenced").body();
 
-    assertThat(page).contains("<b>1</b> silenced", "<b>0</b> firing", "silences/s-1");
+    assertThat(page)
+        .contains("<b>1</b> silenced", "<b>0</b> firing", "silences/" + VirtualMember.ID);
     assertThat(get("/?state=firing").body()).contains("Nothing matches");
   }
 
@@ -151,26 +157,41 @@ class PagesTest {
         "filter=a%3Db&duration=1h&createdBy=ada&comment=%3Cnew%3E+disk%0Asecond+line",
         "Sec-Fetch-Site",
         "same-origin");
-    alerting.status = new Status("suppressed", List.of(), List.of(), List.of(FakeAlerting.ID));
+
     fires("alertname", "Slow", "a", "b");
 
     for (String path :
         List.of(
             "/",
-            "/alerts/" + alerting.alerts.getFirst().fingerprint(),
+            "/alerts/" + member.alerts().getFirst().fingerprint(),
             "/silences/new?filter=a%3Db")) {
       assertThat(get(path).body())
           .as(path)
           .contains(">ada (&lt;new&gt; disk)</a>")
-          .doesNotContain(">" + FakeAlerting.ID);
+          .doesNotContain(">" + VirtualMember.ID);
     }
   }
 
   @Test
   void theClusterPageShowsLagAndSkew() throws Exception {
-    assertThat(get("/cluster").body())
-        .contains("Unreachable: c has another --cluster.label.")
-        .contains("\"Replication lag\">2.5s, 3 changes waiting<", "\"Clock skew\">+0.040s<");
+    var peers =
+        List.of(
+            new ClusterStatus.Peer("a", "127.0.0.1:1"), new ClusterStatus.Peer("b", "127.0.0.1:2"));
+    var progress =
+        new PeerProgress("b", Duration.ofMillis(40), Duration.ofMillis(2500), 3, List.of());
+    ClusterOverview cluster =
+        ClusterOverview.of(new ClusterStatus("a", "ready", peers), List.of())
+            .with(List.of(progress), List.of("c has another --cluster.label"));
+    try (var other = new Site()) {
+      other.start(
+          List.of(
+              new StatusPages(
+                  other.member.services(), () -> cluster, null, null, null, Site.rendering())));
+
+      assertThat(other.get("/cluster").body())
+          .contains("Unreachable: c has another --cluster.label.")
+          .contains("\"Replication lag\">2.5s, 3 changes waiting<", "\"Clock skew\">+0.040s<");
+    }
   }
 
   @Test
@@ -204,7 +225,7 @@ class PagesTest {
   @Test
   void showsAnAcknowledgementUntilItIsRemoved() throws Exception {
     fires("alertname", "Slow");
-    String alert = "/alerts/" + alerting.alerts.getFirst().fingerprint();
+    String alert = "/alerts/" + member.alerts().getFirst().fingerprint();
     String[] here = {"Sec-Fetch-Site", "same-origin"};
 
     var said = post(alert + "/acknowledgement", "createdBy=ann&comment=on+it&duration=4h", here);
@@ -280,7 +301,7 @@ class PagesTest {
         .isEqualTo(403);
     assertThat(post("/silences/new", form, "X-Nothing", "said").statusCode()).isEqualTo(403);
     assertThat(post("/silences/1/expire", "", "Origin", "null").statusCode()).isEqualTo(403);
-    assertThat(alerting.silences).isEmpty();
+    assertThat(member.silences()).isEmpty();
   }
 
   @Test
@@ -290,12 +311,12 @@ class PagesTest {
     HttpResponse<String> made = post("/silences/new", form, "Origin", "https://alerts.example");
 
     assertThat(made.statusCode()).isEqualTo(303);
-    assertThat(made.headers().firstValue("Location")).hasValue("../silences/" + FakeAlerting.ID);
-    SilenceView silence = alerting.silences.get(FakeAlerting.ID);
+    assertThat(made.headers().firstValue("Location")).hasValue("../silences/" + VirtualMember.ID);
+    Silence silence = member.silences().getFirst();
     assertThat(silence.matchers()).containsExactly(Matcher.equal("a", "b"));
     assertThat(silence.endsAt()).isEqualTo(NOW.plus(DurationText.parse("1h30m")));
-    assertThat(get("/silences/" + FakeAlerting.ID).body()).contains("why not", "ada");
-    assertThat(get("/silences/" + FakeAlerting.ID + "/edit").body())
+    assertThat(get("/silences/" + VirtualMember.ID).body()).contains("why not", "ada");
+    assertThat(get("/silences/" + VirtualMember.ID + "/edit").body())
         .contains("a=&quot;b&quot;", silence.endsAt().toString());
   }
 
@@ -372,7 +393,7 @@ class PagesTest {
             Optional.of(new AlertState.Pending(NOW.minusSeconds(30))),
             Optional.empty(),
             NOW);
-    rules.add(
+    member.show(
         group(
             spec,
             alert,
@@ -391,11 +412,18 @@ class PagesTest {
 
   @Test
   void receiversShowHealthAndInboxNotifications() throws Exception {
-    received.add(new Received(NOW, "team-x", "firing", "Slow (1)", "{\"a\": 1}"));
+    try (var failing = new Site(new OutboxScenario().member())) {
+      failing.start();
+      failing.post(
+          "/api/tocsin/v1/inbox",
+          "{\"a\": 1, \"alerts\": [{\"labels\": {\"alertname\": \"Slow (1)\"}}]}",
+          "Sec-Fetch-Site",
+          "same-origin");
 
-    assertThat(get("/receivers").body())
-        .contains("team-y", "Slow (1)", "&quot;a&quot;: 1")
-        .contains("chat/webhook[0]", "failing", "1m ago", "503: &lt;busy&gt;");
+      assertThat(failing.get("/receivers").body())
+          .contains("team-y", "Slow (1)", "&quot;a&quot; : 1")
+          .contains("chat/webhook[0]", "failing", "1m ago", "503: &lt;busy&gt;");
+    }
   }
 
   @Test

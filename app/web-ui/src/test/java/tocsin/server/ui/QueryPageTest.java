@@ -6,7 +6,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.fixture.VirtualMember;
 
 class QueryPageTest {
   private final Site site = new Site();
@@ -34,7 +34,7 @@ class QueryPageTest {
         .contains("[[1000,1.5]]", "2026-01-02T03:04:00Z");
     assertThat(queries.received)
         .containsExactly(
-            "up @ " + FakeAlerting.NOW,
+            "up @ " + VirtualMember.NOW,
             "up 2026-01-02T02:34:00Z to 2026-01-02T03:04:00Z each PT7S");
   }
 

@@ -10,37 +10,39 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tocsin.server.api.alertmanager.Conventions;
-import tocsin.server.api.tocsin.FakeOutboxService;
 import tocsin.server.api.tocsin.OutboxResource;
 import tocsin.server.api.tocsin.ReceiversResource;
 import tocsin.server.cli.CliRun;
+import tocsin.server.fixture.OutboxScenario;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
+import tocsin.server.member.services.Services;
 
 /// Outbox, receivers and templates at the command line and over HTTP.
 class OutboxCommandsTest {
   private static final Path AMTOOL = Path.of("/usr/bin/amtool");
-  private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
-  private static final String GROUP = FakeOutboxService.GROUP;
+
+  private static final String GROUP = OutboxScenario.GROUP;
 
   @TempDir private Path folder;
 
-  private final FakeOutboxService fake = new FakeOutboxService(NOW);
+  @AutoClose private final OutboxScenario receivers = new OutboxScenario();
   private HttpServer server;
 
   @BeforeEach
   void start() throws Exception {
+    Services services = receivers.member().services();
     var conventions = new Conventions();
     server =
         LoopbackServer.start(
@@ -48,8 +50,8 @@ class OutboxCommandsTest {
             List.of(
                 new Errors(List.of(conventions)),
                 conventions,
-                new OutboxResource(fake),
-                new ReceiversResource(fake)),
+                new OutboxResource(services.outbox()),
+                new ReceiversResource(services.receivers(), services.previews())),
             new PrometheusRegistry());
   }
 
@@ -69,7 +71,7 @@ class OutboxCommandsTest {
   }
 
   @Test
-  void entriesAreListedRetriedAndDropped() {
+  void entriesAreListedRetriedAndDropped() throws Exception {
     CliRun shown = run("outbox");
     assertThat(shown.out().lines()).hasSize(3);
     assertThat(shown.out())
@@ -80,17 +82,18 @@ class OutboxCommandsTest {
     assertThat(run("outbox", "retry", "--receiver=chat").out()).isEqualTo("1 retried\n");
     String id = run("outbox").out().lines().skip(1).findFirst().orElseThrow().substring(0, 16);
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
-    assertThat(fake.decided()).containsExactly("ASKED chat", "DROPPED pager");
+    assertThat(receivers.requests()).containsOnly("chat");
+    assertThat(receivers.undelivered()).isEmpty();
     assertThat(run("outbox", "drop", id).err())
         .contains("404")
         .contains("no undelivered notification");
   }
 
   @Test
-  void droppingRequiresAFilter() {
+  void droppingRequiresAFilter() throws Exception {
     assertThat(run("outbox", "drop").err()).contains("expected a state or a receiver");
     assertThat(run("outbox", "show", "--state=lost").err()).contains("expected pending or dead");
-    assertThat(fake.decided()).isEmpty();
+    assertThat(receivers.undelivered()).containsExactly("pager", "chat");
   }
 
   @Test
@@ -106,7 +109,7 @@ class OutboxCommandsTest {
                 BodyHandlers.ofString());
     assertThat(response.body())
         .contains("\"lastError\":{\"at\":\"2026-01-02T03:04:05Z\",\"reason\":\"serverError\"")
-        .contains("\"queued\":2,\"pending\":1,\"dead\":0,\"oldestSeconds\":90.0")
+        .contains("\"queued\":1,\"pending\":1,\"dead\":0,\"oldestSeconds\":30.0")
         .contains("\"pausedUntil\":\"2026-01-02T03:04:35Z\"");
   }
 

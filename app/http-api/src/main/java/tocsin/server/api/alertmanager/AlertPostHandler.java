@@ -4,6 +4,7 @@ import jakarta.ws.rs.core.Response;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
@@ -14,12 +15,15 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.config.web.Role;
 import tocsin.labels.Labels;
+import tocsin.labels.Scope;
 import tocsin.reason.Reason;
 import tocsin.routing.Route;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AlertService;
 
 /// Handles `POST /api/v2/alerts`, where an alert enters Tocsin. [AlertPosts] decodes the body, and
-/// [Alerting#put] stores the valid alerts in the pipeline. The response waits until they are
+/// [AlertService#put] stores the valid alerts in the pipeline. The response waits until they are
 /// durable.
 public final class AlertPostHandler implements PostHandler {
   private static final Logger LOG = LoggerFactory.getLogger(AlertPostHandler.class);
@@ -33,7 +37,7 @@ public final class AlertPostHandler implements PostHandler {
           new Conventions(),
           /* priority= */ true);
 
-  private final Alerting alerting;
+  private final AlertService alerting;
   private final Predicate<String> names;
   private final AlertBounds bounds;
   private final AlertPool pool;
@@ -46,7 +50,7 @@ public final class AlertPostHandler implements PostHandler {
   /// @param bounds the size limits of one alert
   /// @param pool shares labels and annotations with the alerts that are already stored
   public AlertPostHandler(
-      Alerting alerting,
+      AlertService alerting,
       Predicate<String> names,
       AlertBounds bounds,
       AlertPool pool,
@@ -68,13 +72,16 @@ public final class AlertPostHandler implements PostHandler {
   @Override
   public Response handle(Request request, InputStream body)
       throws IOException, InterruptedException {
+    Optional<Scope> scope = RequestScope.current();
+    Rejections.Listener rejections =
+        (reason, alert, message) -> alerting.rejected(scope, reason, alert, message);
     AlertPosts.Posted posted;
     try {
       posted =
           AlertPosts.read(
-              body, alerting::now, alerting.admission(), names, bounds, pool, alerting::rejected);
+              body, alerting::now, alerting.admission(scope), names, bounds, pool, rejections);
     } catch (ApiException e) {
-      alerting.rejected(Reason.ALERT_INVALID, Labels.EMPTY, String.valueOf(e.getMessage()));
+      rejections.rejected(Reason.ALERT_INVALID, Labels.EMPTY, String.valueOf(e.getMessage()));
       throw e;
     }
     List<Alert> alerts = posted.alerts();
@@ -82,7 +89,7 @@ public final class AlertPostHandler implements PostHandler {
     metrics.refused(posted.rejections());
     metrics.truncated(posted.truncated());
     // `put` returns the number of valid alerts that a limit has rejected.
-    int overLimit = alerts.isEmpty() ? 0 : alerting.put(alerts);
+    int overLimit = alerts.isEmpty() ? 0 : alerting.put(scope, alerts);
     List<String> problems = posted.rejections().lines();
     if (!problems.isEmpty()) {
       warn(problems.getFirst());

@@ -16,6 +16,7 @@ import tocsin.alert.AlertPool;
 import tocsin.alert.AlertPool.Description;
 import tocsin.labels.Labels;
 import tocsin.labels.Quoting;
+import tocsin.server.member.services.AlertService;
 
 /// Decodes the body of `POST /api/v2/alerts`. Missing times get their defaults, and an invalid
 /// alert does not prevent the others from being accepted.
@@ -24,7 +25,7 @@ final class AlertPosts {
   private static final Pattern SCHEME = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*:");
 
   private final Instant now;
-  private final Alerting.Admission admission;
+  private final AlertService.Admission admission;
   private final Predicate<String> names;
   private final AlertBounds bounds;
   private final AlertPool pool;
@@ -34,7 +35,7 @@ final class AlertPosts {
 
   private AlertPosts(
       Instant now,
-      Alerting.Admission admission,
+      AlertService.Admission admission,
       Predicate<String> names,
       AlertBounds bounds,
       AlertPool pool,
@@ -60,7 +61,7 @@ final class AlertPosts {
   static Posted read(
       InputStream body,
       InstantSource clock,
-      Alerting.Admission admission,
+      AlertService.Admission admission,
       Predicate<String> names,
       AlertBounds bounds,
       AlertPool pool,

@@ -1,6 +1,7 @@
 package tocsin.server.api.alertmanager;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.common.collect.Lists;
 import jakarta.ws.rs.core.MediaType;
 import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.StreamingOutput;
@@ -10,10 +11,11 @@ import java.util.HexFormat;
 import java.util.List;
 import tocsin.alert.Alert;
 import tocsin.json.GoJson;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.alertmanager.Alerting.Status;
+import tocsin.pipeline.AlertStatus;
+import tocsin.pipeline.AlertView;
+import tocsin.pipeline.GroupView;
 import tocsin.server.member.services.BatchedList;
 
 /// Streams lists of alerts and groups as the pipeline produces them.
@@ -88,12 +90,12 @@ final class AlertWriter {
     json.writeEndObject();
   }
 
-  private void status(Status status) throws IOException {
+  private void status(AlertStatus status) throws IOException {
     json.writeObjectFieldStart("status");
-    strings("inhibitedBy", status.inhibitedBy());
+    strings("inhibitedBy", Lists.transform(status.inhibitedBy(), Fingerprint::toString));
     strings("mutedBy", status.mutedBy());
     strings("silencedBy", status.silencedBy());
-    json.writeStringField("state", status.state());
+    json.writeStringField("state", status.state().word());
     json.writeEndObject();
   }
 

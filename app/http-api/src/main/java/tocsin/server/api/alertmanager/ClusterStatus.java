@@ -1,6 +1,9 @@
 package tocsin.server.api.alertmanager;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import tocsin.server.member.cluster.MeshPart;
 
 /// The cluster's status, for the API and the console.
 ///
@@ -18,4 +21,15 @@ public record ClusterStatus(String name, String status, List<Peer> peers) {
 
   /// A member.
   public record Peer(String name, String address) {}
+
+  public static ClusterStatus of(MeshPart mesh) {
+    if (mesh.address().isEmpty()) {
+      return DISABLED;
+    }
+    var peers = new ArrayList<Peer>();
+    peers.add(new Peer(mesh.self(), mesh.address().get()));
+    mesh.peers().forEach(peer -> peers.add(new Peer(peer.name(), peer.address())));
+    peers.sort(Comparator.comparing(Peer::name));
+    return new ClusterStatus(mesh.self(), mesh.isSettled() ? "ready" : "settling", peers);
+  }
 }

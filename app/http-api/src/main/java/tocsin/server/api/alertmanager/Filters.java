@@ -13,7 +13,8 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Patterns;
-import tocsin.server.api.alertmanager.Alerting.ReceiverView;
+import tocsin.notify.Receiver;
+import tocsin.server.member.services.AlertFilter;
 
 /// Parses the query parameters that filter a listing.
 final class Filters {
@@ -91,8 +92,8 @@ final class Filters {
   }
 
   /// Whether a receiver passes `receiver` and `receiver_matchers`.
-  Predicate<ReceiverView> receivers() {
-    Predicate<ReceiverView> byName = receiver -> true;
+  Predicate<Receiver> receivers() {
+    Predicate<Receiver> byName = receiver -> true;
     String expression = parameters.getFirst("receiver");
     if (expression != null && !expression.isEmpty()) {
       Pattern pattern = compiled(expression);

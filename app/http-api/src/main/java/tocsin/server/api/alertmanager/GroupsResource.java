@@ -7,18 +7,20 @@ import jakarta.ws.rs.core.Response;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.function.Function;
 import tocsin.labels.Matcher;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AlertService;
 
 /// `GET /api/v2/alerts/groups`.
 @Path("/api/v2/alerts/groups")
 @Scoped(Scoping.CONFINED)
 public final class GroupsResource {
-  private final Alerting alerting;
+  private final AlertService alerting;
   private final Function<String, Matcher> matchers;
 
   /// Creates the resource.
-  public GroupsResource(Alerting alerting, Function<String, Matcher> matchers) {
+  public GroupsResource(AlertService alerting, Function<String, Matcher> matchers) {
     this.alerting = alerting;
     this.matchers = matchers;
   }
@@ -27,6 +29,6 @@ public final class GroupsResource {
   @GET
   public Response list(@Context UriInfo uri) throws InterruptedException {
     var filters = new Filters(uri.getQueryParameters(), matchers);
-    return AlertWriter.groups(alerting.groups(filters.alerts()));
+    return AlertWriter.groups(alerting.groups(RequestScope.current(), filters.alerts()));
   }
 }

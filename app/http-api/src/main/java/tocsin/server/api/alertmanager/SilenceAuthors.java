@@ -1,8 +1,8 @@
 package tocsin.server.api.alertmanager;
 
 import java.util.HashMap;
-import tocsin.server.api.alertmanager.Alerting.PostedSilence;
 import tocsin.server.http.Caller;
+import tocsin.silence.SilenceRequest;
 
 /// Records which authenticated user saved a silence.
 public final class SilenceAuthors {
@@ -13,7 +13,7 @@ public final class SilenceAuthors {
 
   /// Makes the caller the author. Clients with a password keep their `createdBy`, as they do in
   /// Alertmanager: some share one account, or find their silences by that field.
-  static PostedSilence fromApi(PostedSilence silence, Caller caller) {
+  static SilenceRequest fromApi(SilenceRequest silence, Caller caller) {
     return attribute(
         silence,
         caller.method() == Caller.Method.PASSWORD ? silence.createdBy() : caller.name(),
@@ -21,11 +21,11 @@ public final class SilenceAuthors {
   }
 
   /// Keeps the author, and notes the caller if that is another user.
-  public static PostedSilence savedBy(PostedSilence silence, Caller caller) {
+  public static SilenceRequest savedBy(SilenceRequest silence, Caller caller) {
     return attribute(silence, silence.createdBy(), caller);
   }
 
-  private static PostedSilence attribute(PostedSilence silence, String author, Caller caller) {
+  private static SilenceRequest attribute(SilenceRequest silence, String author, Caller caller) {
     if (caller.name().isEmpty()) {
       return silence;
     }
@@ -35,14 +35,13 @@ public final class SilenceAuthors {
     } else {
       annotations.put(ANNOTATION, caller.name());
     }
-    return new PostedSilence(
+    return new SilenceRequest(
         silence.id(),
         silence.matchers(),
         silence.startsAt(),
         silence.endsAt(),
         author,
         silence.comment(),
-        annotations,
-        caller.name());
+        annotations);
   }
 }

@@ -7,15 +7,18 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.eclipse.jetty.server.Request;
 import tocsin.config.web.Role;
-import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
+import tocsin.routing.Route;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
+import tocsin.silence.SilenceAnswer;
 
 /// `POST /api/v2/silences`. It takes one silence, so an import or a maintenance tool calls it
 /// thousands of times.
 ///
 /// @param names accepts valid label names
-public record SilencePostHandler(Alerting alerting, Predicate<String> names)
+public record SilencePostHandler(SilenceService service, Predicate<String> names)
     implements PostHandler {
   static final String PATH = "/api/v2/silences";
   private static final Route ROUTE =
@@ -36,8 +39,10 @@ public record SilencePostHandler(Alerting alerting, Predicate<String> names)
   @Override
   public Response handle(Request request, InputStream body)
       throws IOException, InterruptedException {
-    var posted = SilencePosts.read(body, alerting.now(), names);
-    return switch (alerting.putSilence(SilenceAuthors.fromApi(posted, Caller.current()))) {
+    var posted = SilencePosts.read(body, service.now(), names);
+    Caller caller = Caller.current();
+    return switch (service.put(
+        RequestScope.current(), SilenceAuthors.fromApi(posted, caller), caller.name())) {
       case SilenceAnswer.Stored(String id) ->
           ViewWriter.answer(writer -> {
             writer.json().writeStartObject();

@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.Quoting;
-import tocsin.server.api.alertmanager.Alerting.PostedSilence;
 import tocsin.server.http.ParsedInput;
+import tocsin.silence.SilenceRequest;
 
 /// Reads the body of `POST /silences`.
 final class SilencePosts {
@@ -31,7 +31,7 @@ final class SilencePosts {
   /// Reads a body, and makes the checks that do not depend on stored silences.
   ///
   /// @param names accepts valid label names
-  static PostedSilence read(InputStream body, Instant now, Predicate<String> names)
+  static SilenceRequest read(InputStream body, Instant now, Predicate<String> names)
       throws IOException {
     var post = new SilencePosts();
     try (var reader = new BodyReader("silence", new ParsedInput(body))) {
@@ -93,7 +93,7 @@ final class SilencePosts {
     }
   }
 
-  private PostedSilence silence(Instant now, Predicate<String> names) {
+  private SilenceRequest silence(Instant now, Predicate<String> names) {
     Instant end = endsAt.orElse(Timestamps.UNSET);
     if (startsAt.isPresent() && !startsAt.get().isBefore(end)) {
       throw ApiException.handler(
@@ -106,7 +106,7 @@ final class SilencePosts {
     for (MatcherPost matcher : matchers.orElseThrow()) {
       parsed.add(matcher.matcher(parsed.size(), names));
     }
-    return new PostedSilence(
+    return new SilenceRequest(
         id, parsed, startsAt, end, createdBy.orElse(""), comment.orElse(""), annotations);
   }
 

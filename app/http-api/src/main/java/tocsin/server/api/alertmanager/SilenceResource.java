@@ -8,8 +8,10 @@ import jakarta.ws.rs.core.Response;
 import java.util.regex.Pattern;
 import tocsin.labels.Quoting;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
 
 /// `GET` and `DELETE /api/v2/silence/{id}`.
 @Path("/api/v2/silence/{id}")
@@ -18,18 +20,18 @@ public final class SilenceResource {
   private static final Pattern UUID =
       Pattern.compile("[0-9a-fA-F]{8}(-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}");
 
-  private final Alerting alerting;
+  private final SilenceService service;
 
   /// Creates the resource.
-  public SilenceResource(Alerting alerting) {
-    this.alerting = alerting;
+  public SilenceResource(SilenceService service) {
+    this.service = service;
   }
 
   /// Returns a silence.
   @GET
   public Response get(@PathParam("id") String id) throws InterruptedException {
-    return alerting
-        .silence(checked(id))
+    return service
+        .get(RequestScope.current(), checked(id))
         .map(silence -> ViewWriter.answer(writer -> writer.silence(silence)))
         .orElseGet(SilenceResource::unknown);
   }
@@ -37,7 +39,7 @@ public final class SilenceResource {
   /// Expires a silence.
   @DELETE
   public Response delete(@PathParam("id") String id) throws InterruptedException {
-    return alerting.expireSilence(checked(id), Caller.current().name())
+    return service.expire(RequestScope.current(), checked(id), Caller.current().name())
         ? Response.ok().build()
         : unknown();
   }

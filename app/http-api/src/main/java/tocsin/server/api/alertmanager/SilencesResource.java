@@ -9,22 +9,24 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
+import tocsin.server.member.services.SilenceView;
 
 /// `GET /api/v2/silences`.
 @Path("/api/v2/silences")
 @Scoped(Scoping.CONFINED)
 public final class SilencesResource {
-  private final Alerting alerting;
+  private final SilenceService service;
   private final Function<String, Matcher> matchers;
 
   /// Creates the resource.
   ///
   /// @param matchers parses one matcher, or throws IllegalArgumentException
-  public SilencesResource(Alerting alerting, Function<String, Matcher> matchers) {
-    this.alerting = alerting;
+  public SilencesResource(SilenceService service, Function<String, Matcher> matchers) {
+    this.service = service;
     this.matchers = matchers;
   }
 
@@ -34,7 +36,7 @@ public final class SilencesResource {
     var filters = new Filters(uri.getQueryParameters(), matchers);
     List<Matcher> wanted = filters.matchers();
     List<SilenceView> silences =
-        alerting.silences().stream()
+        service.list(RequestScope.current()).stream()
             .filter(silence -> filters.isOn(silence.state()))
             .filter(silence -> silence.matchers().containsAll(wanted))
             .sorted(SilencesResource::compare)

@@ -10,18 +10,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.ReceiverView;
+import tocsin.notify.Receiver;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.Services;
 
 /// `GET /api/v2/status` and `GET /api/v2/receivers`.
 @Path("/api/v2")
 @Scoped(Scoping.CONFINED)
 public final class StatusResource {
-  private final Alerting alerting;
-  private final Supplier<ClusterStatus> cluster;
+  private final Services services;
   private final Function<String, Matcher> matchers;
   private final String version;
   private final Instant started;
@@ -29,23 +29,19 @@ public final class StatusResource {
   /// Creates the resource.
   ///
   /// @param version the Alertmanager version to report, which amtool compares with its own
-  public StatusResource(
-      Alerting alerting,
-      Supplier<ClusterStatus> cluster,
-      Function<String, Matcher> matchers,
-      String version) {
-    this.alerting = alerting;
-    this.cluster = cluster;
+  public StatusResource(Services services, Function<String, Matcher> matchers, String version) {
+    this.services = services;
     this.matchers = matchers;
     this.version = version;
-    this.started = alerting.now();
+    this.started = services.alerts().now();
   }
 
   /// Returns the cluster status, configuration and version.
   @GET
   @Path("status")
   public Response status() {
-    ClusterStatus view = cluster.get();
+    ClusterStatus view = ClusterStatus.of(services.member().mesh());
+    String configuration = services.routing().configuration(RequestScope.current());
     return ViewWriter.answer(writer -> {
       JsonGenerator json = writer.json();
       json.writeStartObject();
@@ -65,7 +61,7 @@ public final class StatusResource {
       json.writeStringField("status", view.status());
       json.writeEndObject();
       json.writeObjectFieldStart("config");
-      json.writeStringField("original", alerting.configuration());
+      json.writeStringField("original", configuration);
       json.writeEndObject();
       json.writeStringField("uptime", Timestamps.format(started));
       versionInfo(json);
@@ -88,8 +84,9 @@ public final class StatusResource {
   @GET
   @Path("receivers")
   public Response receivers(@Context UriInfo uri) {
-    Predicate<ReceiverView> filter = new Filters(uri.getQueryParameters(), matchers).receivers();
-    List<ReceiverView> receivers = alerting.receivers().stream().filter(filter).toList();
+    Predicate<Receiver> filter = new Filters(uri.getQueryParameters(), matchers).receivers();
+    List<Receiver> receivers =
+        services.receivers().list(RequestScope.current()).stream().filter(filter).toList();
     return ViewWriter.answer(writer -> writer.list(receivers, writer::receiver));
   }
 }

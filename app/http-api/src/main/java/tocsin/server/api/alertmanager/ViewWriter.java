@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.ReceiverView;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.notify.Receiver;
+import tocsin.server.member.services.SilenceView;
 
 /// Streams views as JSON. [AlertWriter] handles alerts and groups.
 final class ViewWriter {
@@ -66,7 +66,7 @@ final class ViewWriter {
     json.writeEndObject();
   }
 
-  void receiver(ReceiverView receiver) throws IOException {
+  void receiver(Receiver receiver) throws IOException {
     json.writeStartObject();
     json.writeFieldName("labels");
     labels(receiver.labels());

@@ -1,5 +1,6 @@
 /// Alertmanager's HTTP API, version 2, to the letter: JSON in, questions to the pipeline, JSON out.
-/// Declares the port `Alerting`, which `server` joins to the pipeline.
+/// Declares the port `tocsin.server.member.services.AlertService`, which `server` joins to the
+/// pipeline.
 @NullMarked
 package tocsin.server.api.alertmanager;
 

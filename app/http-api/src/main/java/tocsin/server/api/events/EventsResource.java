@@ -22,12 +22,13 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
-import tocsin.server.api.tocsin.AckService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
 import tocsin.server.responses.CountResponse;
 import tocsin.server.responses.NameResponse;
 
@@ -155,7 +156,10 @@ public final class EventsResource {
     }
     Fingerprint id = Fingerprint.parse(fingerprint);
     List<Alert> ended =
-        acks.resolve(alert -> alert.fingerprint().equals(id), Caller.current().name());
+        acks.resolve(
+            RequestScope.current(),
+            alert -> alert.fingerprint().equals(id),
+            Caller.current().name());
     if (ended.isEmpty()) {
       throw JsonAnswer.refused(
           404, "no alert of an event sender is firing with the fingerprint " + fingerprint);
@@ -178,7 +182,8 @@ public final class EventsResource {
       throw JsonAnswer.refused(400, "filter: expected a matcher, such as event_sender=\"uptime\"");
     }
     List<Alert> ended =
-        acks.resolve(alert -> Matcher.all(matchers, alert), Caller.current().name());
+        acks.resolve(
+            RequestScope.current(), alert -> Matcher.all(matchers, alert), Caller.current().name());
     if (ended.isEmpty()) {
       throw JsonAnswer.refused(404, "no firing alert of an event sender matches");
     }

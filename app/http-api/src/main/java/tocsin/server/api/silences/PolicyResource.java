@@ -9,6 +9,7 @@ import tocsin.duration.DurationText;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
 import tocsin.server.responses.SilencePolicyResponse;
 import tocsin.silence.SilencePolicy;
 import tocsin.silence.SilenceSettings;

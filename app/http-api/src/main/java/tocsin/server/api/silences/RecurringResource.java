@@ -20,8 +20,10 @@ import tocsin.labels.MatcherText;
 import tocsin.labels.Quoting;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RecurringSilenceService;
 import tocsin.server.responses.NameResponse;
 import tocsin.server.responses.RecurringSilenceResponse;
 import tocsin.silence.RecurringEntry;
@@ -48,17 +50,18 @@ public final class RecurringResource {
           "updatedAt",
           "upcoming");
 
-  private final SilenceService service;
+  private final RecurringSilenceService service;
   private final Function<String, Matcher> parser;
 
-  public RecurringResource(SilenceService service, Function<String, Matcher> parser) {
+  public RecurringResource(RecurringSilenceService service, Function<String, Matcher> parser) {
     this.service = service;
     this.parser = parser;
   }
 
   @GET
   public Response list() throws InterruptedException {
-    return JsonAnswer.of(service.list().stream().map(this::response).toList());
+    return JsonAnswer.of(
+        service.list(RequestScope.current()).stream().map(this::response).toList());
   }
 
   @POST
@@ -67,7 +70,8 @@ public final class RecurringResource {
       JsonNode posted = JSON.readTree(body);
       RecurringSilence silence = read(posted, Caller.current().name());
       return respond(
-          service.storedName(silence), service.save(silence, posted.path("replace").asBoolean()));
+          service.storedName(RequestScope.current(), silence),
+          service.save(RequestScope.current(), silence, posted.path("replace").asBoolean()));
     } catch (JsonProcessingException e) {
       throw JsonAnswer.refused(400, "invalid JSON: " + e.getOriginalMessage());
     } catch (IllegalArgumentException e) {
@@ -78,10 +82,11 @@ public final class RecurringResource {
   @DELETE
   @Path("{name}")
   public Response delete(@PathParam("name") String name) throws InterruptedException {
-    return respond(name, service.delete(name, Caller.current().name()));
+    return respond(name, service.delete(RequestScope.current(), name, Caller.current().name()));
   }
 
-  private static Response respond(String name, Optional<SilenceService.Rejection> rejection) {
+  private static Response respond(
+      String name, Optional<RecurringSilenceService.Rejection> rejection) {
     if (rejection.isPresent()) {
       throw JsonAnswer.refused(rejection.get().status(), rejection.get().reason());
     }

@@ -18,12 +18,14 @@ import tocsin.incident.Acknowledgement;
 import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.tocsin.AckService.Acknowledged;
-import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AckService.AckRequest;
+import tocsin.server.member.services.AckService.Acknowledged;
+import tocsin.server.member.services.AlertService;
 import tocsin.server.responses.AckResponse;
 
 /// Lists, creates and removes acknowledgements.
@@ -32,13 +34,13 @@ import tocsin.server.responses.AckResponse;
 public final class AcksResource {
 
   private final AckService acks;
-  private final Alerting alerting;
+  private final AlertService alerting;
   private final Function<String, Matcher> matchers;
 
   /// Creates the resource.
   ///
   /// @param matchers parses one matcher, or throws IllegalArgumentException
-  public AcksResource(AckService acks, Alerting alerting, Function<String, Matcher> matchers) {
+  public AcksResource(AckService acks, AlertService alerting, Function<String, Matcher> matchers) {
     this.acks = acks;
     this.alerting = alerting;
     this.matchers = matchers;
@@ -47,7 +49,7 @@ public final class AcksResource {
   /// The acknowledged alerts, oldest first.
   @GET
   public Response list() throws InterruptedException {
-    return answer(acks.acknowledged());
+    return answer(acks.acknowledged(RequestScope.current()));
   }
 
   /// Acknowledges alerts: one by its fingerprint, or all that fire and match. With `group`, it
@@ -55,17 +57,17 @@ public final class AcksResource {
   @POST
   public Response acknowledge(String body) throws InterruptedException {
     var request = ResponderRequest.parse(body);
-    var word =
-        new Word(request.author(), request.text("comment"), length(request.text("duration")));
+    var requested =
+        new AckRequest(request.author(), request.text("comment"), length(request.text("duration")));
     List<Fingerprint> alerts = request.alerts(acks, alerting, matchers);
     var found = new ArrayList<Acknowledged>();
     if (request.isForGroups()) {
-      AckService.Taken taken = acks.take(alerts, word);
+      AckService.Taken taken = acks.take(RequestScope.current(), alerts, requested);
       found.addAll(taken.added());
       found.addAll(taken.kept());
     } else {
       for (Fingerprint alert : alerts) {
-        acks.acknowledge(alert, word).ifPresent(found::add);
+        acks.acknowledge(RequestScope.current(), alert, requested).ifPresent(found::add);
       }
     }
     if (found.isEmpty()) {
@@ -97,7 +99,9 @@ public final class AcksResource {
       @PathParam("fingerprint") String text, @QueryParam("by") @Nullable String by)
       throws InterruptedException {
     if (!acks.unacknowledge(
-        ResponderRequest.fingerprint(text), ResponderRequest.author(by == null ? "" : by))) {
+        RequestScope.current(),
+        ResponderRequest.fingerprint(text),
+        ResponderRequest.author(by == null ? "" : by))) {
       throw JsonAnswer.refused(404, "no acknowledgement found for alert " + text);
     }
     return answer(List.of());

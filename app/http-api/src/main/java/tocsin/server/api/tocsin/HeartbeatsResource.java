@@ -10,20 +10,15 @@ import jakarta.ws.rs.PathParam;
 import jakarta.ws.rs.core.Response;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import tocsin.config.web.Role;
 import tocsin.labels.Quoting;
-import tocsin.loop.EventLoop;
-import tocsin.oncall.Heartbeat;
 import tocsin.oncall.Heartbeats;
 import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
-import tocsin.server.member.environment.LoopCalls;
+import tocsin.server.member.services.HeartbeatService;
 import tocsin.server.responses.HeartbeatResponse;
 import tocsin.server.responses.NameResponse;
 
@@ -32,21 +27,16 @@ import tocsin.server.responses.NameResponse;
 @Scoped(Scoping.CONFINED)
 @RequiresRole(Role.SENDER)
 public final class HeartbeatsResource {
-  private final Heartbeats heartbeats;
-  private final EventLoop loop;
+  private final HeartbeatService heartbeats;
 
-  public HeartbeatsResource(Heartbeats heartbeats, EventLoop loop) {
+  public HeartbeatsResource(HeartbeatService heartbeats) {
     this.heartbeats = heartbeats;
-    this.loop = loop;
   }
 
   @GET
   @RequiresRole(Role.VIEWER)
   public Response list() throws InterruptedException {
-    List<Heartbeats.Status> visible =
-        LoopCalls.await(loop, () -> CompletableFuture.completedFuture(heartbeats.list())).stream()
-            .filter(each -> isVisible(each.heartbeat()))
-            .toList();
+    List<Heartbeats.Status> visible = heartbeats.list(RequestScope.current());
     return JsonAnswer.of(Lists.transform(visible, HeartbeatsResource::response));
   }
 
@@ -86,27 +76,17 @@ public final class HeartbeatsResource {
   @POST
   @Path("{name: .+}/fail")
   public Response fail(@PathParam("name") String name) throws InterruptedException {
-    return report(name, heartbeats::fail);
+    return respond(name, heartbeats.fail(RequestScope.current(), name));
   }
 
   Response ping(String name) throws InterruptedException {
-    return report(name, heartbeats::ping);
+    return respond(name, heartbeats.ping(RequestScope.current(), name));
   }
 
-  private Response report(String name, Function<Heartbeat, CompletionStage<Void>> write)
-      throws InterruptedException {
-    Heartbeat heartbeat =
-        heartbeats
-            .get(name)
-            .filter(HeartbeatsResource::isVisible)
-            .orElseThrow(() ->
-                JsonAnswer.refused(
-                    404, "the heartbeat " + Quoting.quote(name) + " does not exist"));
-    LoopCalls.await(loop, () -> write.apply(heartbeat));
+  private static Response respond(String name, boolean exists) {
+    if (!exists) {
+      throw JsonAnswer.refused(404, "the heartbeat " + Quoting.quote(name) + " does not exist");
+    }
     return JsonAnswer.of(new NameResponse(name));
-  }
-
-  private static boolean isVisible(Heartbeat heartbeat) {
-    return heartbeat.isVisibleTo(RequestScope.current());
   }
 }

@@ -18,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.labels.Scope;
@@ -27,6 +26,8 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.environment.LoopCalls;
+import tocsin.server.member.services.OutsideScopeException;
 import tocsin.server.responses.InboxResponse;
 
 /// The built-in receiver: a webhook that keeps the newest notifications in memory, for trying
@@ -78,7 +79,7 @@ public final class Inbox {
       return refusal(Response.Status.BAD_REQUEST, "expected a JSON webhook payload");
     }
     if (!notification.isIn(RequestScope.current())) {
-      throw RequestScope.refusal("the notification needs alerts, all within that scope");
+      throw new OutsideScopeException("the notification needs alerts, all within that scope");
     }
     loop.execute(() -> keep(notification));
     return Response.ok(
@@ -118,24 +119,19 @@ public final class Inbox {
     notifications.addFirst(notification);
   }
 
-  /// The notifications whose alerts are all in the current scope, newest first.
-  public List<Entry> notifications() {
-    Optional<Scope> scope = RequestScope.current();
-    try {
-      return loop.ask(() -> List.copyOf(notifications)).join().stream()
-          .filter(each -> each.isIn(scope))
-          .toList();
-    } catch (CompletionException e) {
-      throw new IllegalStateException("reading the inbox failed", e);
-    }
+  /// The notifications whose alerts are all in a scope, newest first.
+  public List<Entry> notifications(Optional<Scope> scope) throws InterruptedException {
+    return LoopCalls.read(loop, () -> List.copyOf(notifications)).stream()
+        .filter(each -> each.isIn(scope))
+        .toList();
   }
 
   /// The notifications as JSON, newest first.
   @GET
   @Produces(MediaType.APPLICATION_JSON)
-  public Response get() throws IOException {
+  public Response get() throws IOException, InterruptedException {
     var all = new ArrayList<InboxResponse>();
-    for (Entry each : notifications()) {
+    for (Entry each : notifications(RequestScope.current())) {
       all.add(
           new InboxResponse(
               each.at(), each.receiver(), each.status(), each.title(), json.readTree(each.body())));

@@ -10,10 +10,12 @@ import java.util.function.Function;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AlertService;
 import tocsin.server.responses.NoteResponse;
 
 /// Lists and adds the notes of responders.
@@ -24,11 +26,11 @@ public final class NotesResource {
   private static final int MAX_ALERTS = 100;
 
   private final AckService acks;
-  private final Alerting alerting;
+  private final AlertService alerting;
   private final Function<String, Matcher> matchers;
 
   /// @param matchers parses one matcher, or throws IllegalArgumentException
-  public NotesResource(AckService acks, Alerting alerting, Function<String, Matcher> matchers) {
+  public NotesResource(AckService acks, AlertService alerting, Function<String, Matcher> matchers) {
     this.acks = acks;
     this.alerting = alerting;
     this.matchers = matchers;
@@ -37,7 +39,7 @@ public final class NotesResource {
   /// The latest notes on firing alerts, oldest first.
   @GET
   public Response list() throws InterruptedException {
-    List<Note> all = acks.notes();
+    List<Note> all = acks.notes(RequestScope.current());
     return JsonAnswer.of(
         Lists.transform(
             all.subList(Math.max(0, all.size() - MAX_NOTES), all.size()), NotesResource::response));
@@ -51,7 +53,7 @@ public final class NotesResource {
     try {
       return JsonAnswer.of(
           response(
-              acks.note(request.alerts(acks, alerting, matchers), by, text)
+              acks.note(RequestScope.current(), request.alerts(acks, alerting, matchers), by, text)
                   .orElseThrow(ResponderRequest::notFiring)));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(429, String.valueOf(e.getMessage()));

@@ -17,8 +17,10 @@ import tocsin.nflog.LogKey;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.OutboxService;
 import tocsin.server.responses.OutboxCountResponse;
 import tocsin.server.responses.OutboxEntryResponse;
 
@@ -53,7 +55,7 @@ public final class OutboxResource {
         entry ->
             (state == null || entry.outboxEntry().state().word().equals(state))
                 && (receiver == null || entry.key().receiver().equals(receiver));
-    return outbox.outboxEntries().stream().filter(wanted).toList();
+    return outbox.entries(RequestScope.current()).stream().filter(wanted).toList();
   }
 
   /// One entry.
@@ -66,7 +68,9 @@ public final class OutboxResource {
 
   private List<Outbox.Entry> byId(String id) throws InterruptedException {
     List<Outbox.Entry> found =
-        outbox.outboxEntries().stream().filter(entry -> id(entry.key()).equals(id)).toList();
+        outbox.entries(RequestScope.current()).stream()
+            .filter(entry -> id(entry.key()).equals(id))
+            .toList();
     if (found.isEmpty()) {
       throw JsonAnswer.refused(404, "no undelivered notification has the ID \"" + id + "\"");
     }
@@ -111,7 +115,9 @@ public final class OutboxResource {
 
   private Response decided(List<Outbox.Entry> outboxEntries, OutboxEntry.State as)
       throws InterruptedException {
-    int done = outbox.decide(outboxEntries.stream().map(Outbox.Entry::key).toList(), as);
+    int done =
+        outbox.decide(
+            RequestScope.current(), outboxEntries.stream().map(Outbox.Entry::key).toList(), as);
     return JsonAnswer.of(new OutboxCountResponse(done));
   }
 

@@ -11,8 +11,12 @@ import tocsin.alert.Alert;
 import tocsin.labels.Matcher;
 import tocsin.pipeline.PagesByHand;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AlertService;
+import tocsin.server.member.services.PageService;
 import tocsin.server.responses.PageResponse;
 
 /// Pages a receiver by hand, and lists who has answered.
@@ -21,18 +25,22 @@ import tocsin.server.responses.PageResponse;
 public final class PagesResource {
   private final PageService pages;
   private final AckService acks;
+  private final AlertService alerts;
   private final Function<String, Matcher> matchers;
 
   /// @param matchers parses one matcher, or throws IllegalArgumentException
-  public PagesResource(PageService pages, AckService acks, Function<String, Matcher> matchers) {
+  public PagesResource(
+      PageService pages, AckService acks, AlertService alerts, Function<String, Matcher> matchers) {
     this.pages = pages;
     this.acks = acks;
+    this.alerts = alerts;
     this.matchers = matchers;
   }
 
   @GET
   public Response list() throws InterruptedException {
-    return JsonAnswer.of(Lists.transform(pages.recent(), PagesResource::response));
+    return JsonAnswer.of(
+        Lists.transform(pages.recent(RequestScope.current()), PagesResource::response));
   }
 
   @POST
@@ -43,10 +51,10 @@ public final class PagesResource {
     String note = request.required("note");
     Optional<Alert> about =
         request.namesAlerts()
-            ? acks.firing(request.alerts(acks, pages.alerting(), matchers).getFirst())
+            ? acks.firing(RequestScope.current(), request.alerts(acks, alerts, matchers).getFirst())
             : Optional.empty();
     try {
-      return JsonAnswer.of(response(pages.page(receiver, by, note, about)));
+      return JsonAnswer.of(response(pages.page(RequestScope.current(), receiver, by, note, about)));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, "nobody was paged: " + e.getMessage());
     }

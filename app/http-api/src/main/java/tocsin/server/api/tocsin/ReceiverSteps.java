@@ -11,6 +11,8 @@ import tocsin.labels.LabelsBuilder;
 import tocsin.labels.Quoting;
 import tocsin.oncall.Chain;
 import tocsin.oncall.ReceiverGraph;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.ReceiverService;
 import tocsin.server.responses.StepsResponse;
 
 /// Whom a receiver would notify of a new alert, for the API and the console.
@@ -38,9 +40,9 @@ public final class ReceiverSteps {
   ///
   /// @param alert without labels, every step is listed
   public static List<StepsResponse.Step> of(
-      OutboxService outbox, String receiver, Labels alert, Instant at) {
-    ReceiverGraph reach = outbox.reach();
-    if (reach.steps(receiver).isEmpty() || !outbox.isTestable(receiver)) {
+      ReceiverService receivers, String receiver, Labels alert, Instant at) {
+    ReceiverGraph reach = receivers.reach();
+    if (reach.steps(receiver).isEmpty() || !receivers.owns(RequestScope.current(), receiver)) {
       return List.of();
     }
     Chain chain = alert.isEmpty() ? reach.of(receiver, at) : reach.of(receiver, alert, at);

@@ -22,12 +22,15 @@ import tocsin.labels.Labels;
 import tocsin.notify.SendResult.Delivered;
 import tocsin.notify.SendResult.Refused;
 import tocsin.notify.SendResult.Retryable;
-import tocsin.server.api.tocsin.OutboxService.Tested;
-import tocsin.server.api.tocsin.ReceiverHealth.Line;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.PreviewService;
+import tocsin.server.member.services.ReceiverHealth.Line;
+import tocsin.server.member.services.ReceiverService;
+import tocsin.server.member.services.ReceiverService.Tested;
 import tocsin.server.responses.IntegrationResponse;
 import tocsin.server.responses.ReceiverTestResponse;
 import tocsin.server.responses.StepsResponse;
@@ -39,17 +42,20 @@ import tocsin.template.TemplateData.Facts;
 @Path("/api/tocsin/v1")
 @Scoped(Scoping.CONFINED)
 public final class ReceiversResource {
-  private final OutboxService outbox;
+  private final ReceiverService receivers;
+  private final PreviewService previews;
 
-  public ReceiversResource(OutboxService outbox) {
-    this.outbox = outbox;
+  public ReceiversResource(ReceiverService receivers, PreviewService previews) {
+    this.receivers = receivers;
+    this.previews = previews;
   }
 
   /// Every integration of every receiver.
   @GET
   @Path("receivers")
   public Response list() throws InterruptedException {
-    return JsonAnswer.of(Lists.transform(ReceiverHealth.of(outbox), ReceiversResource::health));
+    return JsonAnswer.of(
+        Lists.transform(receivers.health(RequestScope.current()), ReceiversResource::health));
   }
 
   private static IntegrationResponse health(Line line) {
@@ -84,8 +90,8 @@ public final class ReceiversResource {
       @QueryParam("name") @Nullable String name,
       @QueryParam("at") @DefaultValue("") String time,
       @QueryParam("label") List<String> labels) {
-    Instant at = SchedulesResource.time("at", time).orElseGet(outbox::now);
-    List<String> names = outbox.receiverNames();
+    Instant at = SchedulesResource.time("at", time).orElseGet(receivers::now);
+    List<String> names = receivers.names(RequestScope.current());
     if (name != null && !names.contains(name)) {
       throw JsonAnswer.refused(404, "there is no receiver \"" + name + "\"");
     }
@@ -99,7 +105,9 @@ public final class ReceiversResource {
     for (String each : name == null ? names : List.of(name)) {
       all.add(
           new StepsResponse(
-              each, outbox.reach().discards(each), ReceiverSteps.of(outbox, each, alert, at)));
+              each,
+              receivers.reach().discards(each),
+              ReceiverSteps.of(receivers, each, alert, at)));
     }
     return JsonAnswer.of(all);
   }
@@ -119,8 +127,8 @@ public final class ReceiversResource {
   @Path("receivers/{name}/test")
   public Response test(@PathParam("name") String name) throws InterruptedException {
     List<Tested> tested =
-        outbox
-            .test(name)
+        receivers
+            .test(RequestScope.current(), name)
             .orElseThrow(() -> JsonAnswer.refused(404, "there is no receiver \"" + name + "\""));
     return JsonAnswer.of(Lists.transform(tested, ReceiversResource::result));
   }
@@ -154,7 +162,7 @@ public final class ReceiversResource {
     if (group == null || group.isEmpty()) {
       throw JsonAnswer.refused(400, "group: expected a group's key");
     }
-    Facts facts = outbox.facts(group).orElseThrow(() -> unknown(group));
+    Facts facts = previews.facts(RequestScope.current(), group).orElseThrow(() -> unknown(group));
     return JsonAnswer.of(
         new TemplateDataResponse(
             facts.receiver(),
@@ -196,7 +204,9 @@ public final class ReceiversResource {
     }
     try {
       String text =
-          outbox.render(group, template, "html".equals(type)).orElseThrow(() -> unknown(group));
+          previews
+              .render(RequestScope.current(), group, template, "html".equals(type))
+              .orElseThrow(() -> unknown(group));
       return Response.ok(text, "text/plain; charset=utf-8").build();
     } catch (WordingException e) {
       throw JsonAnswer.refused(422, String.valueOf(e.getMessage()));

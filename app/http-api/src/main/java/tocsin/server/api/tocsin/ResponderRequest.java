@@ -11,10 +11,12 @@ import java.util.function.Function;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.AlertFilter;
-import tocsin.server.api.alertmanager.Alerting;
 import tocsin.server.http.Caller;
 import tocsin.server.http.JsonAnswer;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AlertFilter;
+import tocsin.server.member.services.AlertService;
 
 /// The JSON body of a request to acknowledge, to add a note or to page. Its methods refuse the
 /// request if a field is invalid.
@@ -81,24 +83,26 @@ record ResponderRequest(JsonNode body) {
   }
 
   /// The firing alerts that it names; at least one.
-  List<Fingerprint> alerts(AckService acks, Alerting alerting, Function<String, Matcher> matchers)
+  List<Fingerprint> alerts(
+      AckService acks, AlertService alerting, Function<String, Matcher> matchers)
       throws InterruptedException {
     String id = body.path("fingerprint").asText("");
     List<Fingerprint> found =
         id.isEmpty()
             ? matching(alerting, matchers)
-            : acks.firing(fingerprint(id)).map(Alert::fingerprint).stream().toList();
+            : acks.firing(RequestScope.current(), fingerprint(id)).map(Alert::fingerprint).stream()
+                .toList();
     if (found.isEmpty()) {
       throw notFiring();
     }
-    return isForGroups() ? acks.withGroups(found) : found;
+    return isForGroups() ? acks.withGroups(RequestScope.current(), found) : found;
   }
 
   static WebApplicationException notFiring() {
     return JsonAnswer.refused(404, "no matching firing alert found");
   }
 
-  private List<Fingerprint> matching(Alerting alerting, Function<String, Matcher> matchers)
+  private List<Fingerprint> matching(AlertService alerting, Function<String, Matcher> matchers)
       throws InterruptedException {
     var wanted = new ArrayList<Matcher>();
     for (JsonNode each : body.path("matchers")) {
@@ -113,7 +117,10 @@ record ResponderRequest(JsonNode body) {
     }
     var found = new ArrayList<Fingerprint>();
     var filter = AlertFilter.of(labels -> Matcher.all(wanted, labels));
-    alerting.alerts(filter).rest().forEach(view -> found.add(view.alert().fingerprint()));
+    alerting
+        .alerts(RequestScope.current(), filter)
+        .rest()
+        .forEach(view -> found.add(view.alert().fingerprint()));
     if (found.size() > MAX_ALERTS && !isForGroups()) {
       throw JsonAnswer.refused(
           400,

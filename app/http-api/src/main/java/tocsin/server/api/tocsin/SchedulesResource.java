@@ -22,7 +22,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import tocsin.labels.Quoting;
-import tocsin.loop.EventLoop;
 import tocsin.oncall.Roster;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Shift;
@@ -33,7 +32,7 @@ import tocsin.server.http.JsonAnswer;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
-import tocsin.server.member.environment.LoopCalls;
+import tocsin.server.member.services.ScheduleService;
 import tocsin.server.responses.IdResponse;
 import tocsin.server.responses.OpenGroupResponse;
 import tocsin.server.responses.OverrideResponse;
@@ -50,24 +49,17 @@ public final class SchedulesResource {
   private static final Set<String> FIELDS = Set.of("startsAt", "endsAt", "comment", "createdBy");
   private static final Duration DEFAULT_PERIOD = Duration.ofDays(28);
 
-  private final Rosters rosters;
-  private final EventLoop loop;
-  private final PageService pages;
-  private final OverrideService overrides;
+  private final ScheduleService schedules;
 
-  public SchedulesResource(Rosters rosters, EventLoop loop, PageService pages) {
-    this.pages = pages;
-    this.overrides = new OverrideService(rosters, loop, pages.pipeline().onCallHost()::reach);
-    this.rosters = rosters;
-    this.loop = loop;
+  public SchedulesResource(ScheduleService schedules) {
+    this.schedules = schedules;
   }
 
   @GET
   public Response list(@QueryParam("at") @DefaultValue("") String time) {
-    Instant at = time("at", time).orElseGet(loop::now);
+    Instant at = time("at", time).orElseGet(schedules::now);
     return JsonAnswer.of(
-        rosters.all().stream()
-            .filter(SchedulesResource::isVisible)
+        schedules.list(RequestScope.current()).stream()
             .map(roster ->
                 new ScheduleResponse(
                     roster.schedule().name(),
@@ -85,7 +77,7 @@ public final class SchedulesResource {
       @QueryParam("since") @DefaultValue("") String since,
       @QueryParam("until") @DefaultValue("") String until) {
     Roster roster = find(name);
-    Instant from = time("since", since).orElseGet(loop::now);
+    Instant from = time("since", since).orElseGet(schedules::now);
     Instant to = time("until", until).orElse(from.plus(DEFAULT_PERIOD));
     if (!to.isAfter(from) || to.isAfter(from.plus(Roster.HORIZON))) {
       throw JsonAnswer.refused(400, "until: must be after since, by at most a year");
@@ -103,7 +95,7 @@ public final class SchedulesResource {
   public Response open(@PathParam("name") String name) throws InterruptedException {
     return JsonAnswer.of(
         Lists.transform(
-            pages.open(find(name).schedule().name()),
+            schedules.open(RequestScope.current(), find(name).schedule().name()),
             each ->
                 new OpenGroupResponse(
                     each.labels().toMap(), each.title(), each.holders(), each.note())));
@@ -128,7 +120,7 @@ public final class SchedulesResource {
               .filter(text -> !text.isEmpty())
               .map(text -> Rosters.known(roster.schedule(), text));
       return Response.ok(
-              CalendarExport.of(roster, only, loop.now()), "text/calendar; charset=utf-8")
+              CalendarExport.of(roster, only, schedules.now()), "text/calendar; charset=utf-8")
           .header("Cache-Control", "no-store")
           .build();
     } catch (IllegalArgumentException e) {
@@ -141,7 +133,7 @@ public final class SchedulesResource {
   public Response overrides(@PathParam("name") String name) {
     return JsonAnswer.of(
         find(name).overrides().stream()
-            .filter(each -> each.isCurrent(loop.now()))
+            .filter(each -> each.isCurrent(schedules.now()))
             .map(SchedulesResource::override)
             .toList());
   }
@@ -162,7 +154,7 @@ public final class SchedulesResource {
   public Response add(@PathParam("name") String name, String body) throws InterruptedException {
     Roster roster = find(name);
     try {
-      return JsonAnswer.of(201, overrides.add(roster.schedule(), request(body, "add", "remove")));
+      return JsonAnswer.of(201, schedules.add(roster.schedule(), request(body, "add", "remove")));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
@@ -172,7 +164,8 @@ public final class SchedulesResource {
   @Path("away")
   public Response away(String body) throws InterruptedException {
     try {
-      return JsonAnswer.of(201, overrides.away(request(body, "cover", "person")));
+      return JsonAnswer.of(
+          201, schedules.away(RequestScope.current(), request(body, "cover", "person")));
     } catch (IllegalArgumentException e) {
       throw JsonAnswer.refused(400, String.valueOf(e.getMessage()));
     }
@@ -183,8 +176,7 @@ public final class SchedulesResource {
   public Response delete(@PathParam("name") String name, @PathParam("id") String id)
       throws InterruptedException {
     Roster roster = find(name);
-    boolean found = LoopCalls.await(loop, () -> rosters.delete(roster.schedule(), id));
-    if (!found) {
+    if (!schedules.delete(roster.schedule(), id)) {
       throw JsonAnswer.refused(404, "the override " + Quoting.quote(id) + " does not exist");
     }
     return JsonAnswer.of(new IdResponse(id));
@@ -210,7 +202,7 @@ public final class SchedulesResource {
     return new Rosters.Request(
         Optional.of(posted.path(add).asText("")).filter(text -> !text.isEmpty()),
         Optional.of(posted.path(remove).asText("")).filter(text -> !text.isEmpty()),
-        time("startsAt", posted.path("startsAt").asText("")).orElseGet(loop::now),
+        time("startsAt", posted.path("startsAt").asText("")).orElseGet(schedules::now),
         time("endsAt", posted.path("endsAt").asText(""))
             .orElseThrow(() -> JsonAnswer.refused(400, "endsAt is missing")),
         posted.path("comment").asText(""),
@@ -233,14 +225,9 @@ public final class SchedulesResource {
   }
 
   private Roster find(String name) {
-    return rosters
-        .get(name)
-        .filter(SchedulesResource::isVisible)
+    return schedules
+        .get(RequestScope.current(), name)
         .orElseThrow(() ->
             JsonAnswer.refused(404, "the schedule " + Quoting.quote(name) + " does not exist"));
-  }
-
-  private static boolean isVisible(Roster roster) {
-    return roster.schedule().isVisibleTo(RequestScope.current());
   }
 }

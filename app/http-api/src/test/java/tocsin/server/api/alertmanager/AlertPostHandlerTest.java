@@ -22,11 +22,13 @@ import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tocsin.alert.AlertPool;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Matcher;
+import tocsin.server.fixture.VirtualMember;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.HttpSettings;
@@ -36,12 +38,12 @@ import tocsin.server.http.security.SecuredServer;
 /// The handler is outside Jersey, so each server-wide rule is tested against it separately.
 class AlertPostHandlerTest {
   private static final String PATH = "/prefix/api/v2/alerts";
-  private static final String ALERT = "[{\"labels\":{\"a\":\"b\"}}]";
 
   @TempDir private Path folder;
-  private final FakeAlerting alerting = new FakeAlerting();
+  @AutoClose private final VirtualMember member = new VirtualMember();
   private final HttpClient client = HttpClient.newHttpClient();
   private HttpServer server;
+  private int posted;
 
   private void start(Duration timeout, Predicate<String> names) throws Exception {
     String hash = BCrypt.withDefaults().hashToString(4, "x".toCharArray());
@@ -63,9 +65,13 @@ class AlertPostHandlerTest {
             List.of(
                 new Errors(List.of(conventions)),
                 conventions,
-                new AlertsResource(alerting, name -> Matcher.equal(name, "")),
+                new AlertsResource(member.services().alerts(), name -> Matcher.equal(name, "")),
                 new AlertPostHandler(
-                    alerting, names, AlertBounds.NONE, AlertPool.small(), new ApiMetrics(metrics))),
+                    member.services().alerts(),
+                    names,
+                    AlertBounds.NONE,
+                    AlertPool.small(),
+                    new ApiMetrics(metrics))),
             metrics);
   }
 
@@ -73,6 +79,11 @@ class AlertPostHandlerTest {
   void stop() {
     client.close();
     server.close();
+  }
+
+  /// A body with an alert that no other body has.
+  private String newAlert() {
+    return "[{\"labels\":{\"a\":\"%d\"}}]".formatted(posted++);
   }
 
   private static String login(String user) {
@@ -84,7 +95,7 @@ class AlertPostHandlerTest {
             URI.create("http://127.0.0.1:" + server.addresses().getFirst().getPort() + path))
         .header("Authorization", login("eddy"))
         .header("Content-Type", "application/json")
-        .POST(BodyPublishers.ofString(ALERT));
+        .POST(BodyPublishers.ofString(newAlert()));
   }
 
   private HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
@@ -107,20 +118,21 @@ class AlertPostHandlerTest {
     assertThat(status(post(PATH).header("Accept", ";;"))).isEqualTo(406);
     assertThat(status(post("/api/v2/alerts"))).isEqualTo(404);
     assertThat(send(post(PATH).DELETE()).headers().firstValue("Allow")).contains("GET,POST");
-    assertThat(alerting.alerts).isEmpty();
+    assertThat(member.alerts()).isEmpty();
   }
 
   @Test
   void acceptsChunkedBodiesTrailingSlashesAndOtherOrigins() throws Exception {
     start(Duration.ofMinutes(1), LabelNames::isLegacy);
     assertThat(
-            status(post(PATH).POST(BodyPublishers.fromPublisher(BodyPublishers.ofString(ALERT)))))
+            status(
+                post(PATH).POST(BodyPublishers.fromPublisher(BodyPublishers.ofString(newAlert())))))
         .isEqualTo(200);
     assertThat(status(post(PATH + "/"))).isEqualTo(200);
     var headers = send(post(PATH).header("Origin", "http://other.example")).headers();
     assertThat(headers.firstValue("Access-Control-Allow-Origin")).isEmpty();
     assertThat(headers.firstValue("Cache-Control")).contains("no-store");
-    assertThat(alerting.alerts).hasSize(3);
+    assertThat(member.alerts()).hasSize(3);
   }
 
   @Test

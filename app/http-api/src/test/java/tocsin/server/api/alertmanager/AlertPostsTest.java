@@ -23,6 +23,7 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertPool;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
+import tocsin.server.member.services.AlertService;
 
 final class AlertPostsTest {
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05.678Z");
@@ -55,7 +56,7 @@ final class AlertPostsTest {
     return AlertPosts.read(
         new ByteArrayInputStream(body),
         () -> NOW,
-        new Alerting.Admission(labels -> labels, _ -> TIMEOUT),
+        new AlertService.Admission(labels -> labels, _ -> TIMEOUT),
         LabelNames::isUtf8,
         bounds,
         pool,

@@ -2,6 +2,7 @@ package tocsin.server.api.alertmanager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import java.net.URI;
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +25,7 @@ import tocsin.alert.AlertPool;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.server.fixture.VirtualMember;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -38,13 +41,14 @@ class ApiV2Test {
     return Matcher.equal(sides[0], sides[1].replace("\"", ""));
   }
 
-  private final FakeAlerting alerting = new FakeAlerting();
+  @AutoClose private VirtualMember member = new VirtualMember();
   private final HttpClient client = HttpClient.newHttpClient();
-  private final PrometheusRegistry metrics = new PrometheusRegistry();
+  private PrometheusRegistry metrics;
   private HttpServer server;
 
   @BeforeEach
   void start() throws Exception {
+    metrics = new PrometheusRegistry();
     var conventions = new Conventions();
     var received = new ApiMetrics(metrics);
     server =
@@ -53,20 +57,18 @@ class ApiV2Test {
             List.of(
                 new Errors(List.of(conventions)),
                 conventions,
-                new AlertsResource(alerting, ApiV2Test::matcher),
+                new AlertsResource(member.services().alerts(), ApiV2Test::matcher),
                 new AlertPostHandler(
-                    alerting, LabelNames::isUtf8, BOUNDS, AlertPool.small(), received),
-                new GroupsResource(alerting, ApiV2Test::matcher),
-                new SilencesResource(alerting, ApiV2Test::matcher),
-                new SilencePostHandler(alerting, LabelNames::isUtf8),
-                new SilenceResource(alerting),
-                new StatusResource(
-                    alerting,
-                    () ->
-                        new ClusterStatus(
-                            "a", "ready", List.of(new ClusterStatus.Peer("a", "127.0.0.1:1"))),
-                    ApiV2Test::matcher,
-                    "0.34.0")),
+                    member.services().alerts(),
+                    LabelNames::isUtf8,
+                    BOUNDS,
+                    AlertPool.small(),
+                    received),
+                new GroupsResource(member.services().alerts(), ApiV2Test::matcher),
+                new SilencesResource(member.services().silences(), ApiV2Test::matcher),
+                new SilencePostHandler(member.services().silences(), LabelNames::isUtf8),
+                new SilenceResource(member.services().silences()),
+                new StatusResource(member.services(), ApiV2Test::matcher, "0.34.0")),
             metrics);
   }
 
@@ -109,7 +111,7 @@ class ApiV2Test {
     String largest = alert("B", "é".repeat(95));
     String tooLarge = alert("CC", "é".repeat(95));
     assertThat(post("/alerts", "[" + largest + "," + tooLarge + "]").statusCode()).isEqualTo(200);
-    assertThat(alerting.alerts)
+    assertThat(member.alerts())
         .extracting(alert -> alert.annotations().get("a"))
         .containsExactly("é".repeat(95), "é".repeat(79) + "... [truncated from 190 bytes]");
   }
@@ -121,7 +123,7 @@ class ApiV2Test {
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body())
         .contains("alert 1 ", "has 191 bytes; the limit is 190 (--alerts.max-value-bytes)");
-    assertThat(alerting.alerts)
+    assertThat(member.alerts())
         .extracting(alert -> alert.labels().get("alertname"))
         .containsExactly("A");
   }
@@ -136,7 +138,7 @@ class ApiV2Test {
             """);
     assertThat(response.statusCode()).isEqualTo(400);
     assertThat(response.body()).contains("4 labels; the limit is 3");
-    assertThat(alerting.alerts).isEmpty();
+    assertThat(member.alerts()).isEmpty();
     CounterSnapshot refused =
         (CounterSnapshot) metrics.scrape("tocsin_alerts_oversized"::equals).get(0);
     assertThat(refused.getDataPoints())
@@ -147,13 +149,16 @@ class ApiV2Test {
   @ParameterizedTest
   @ValueSource(strings = {"[%s,%s]", "[%s, %s,{\"labels\":{}}]", "[%s,%s] "})
   void alertsOverTheLimitGet503(String body) throws Exception {
-    alerting.room = 1;
+    server.close();
+    member.close();
+    member = new VirtualMember(1);
+    start();
     HttpResponse<String> response = post("/alerts", body.formatted(alert("A", ""), alert("B", "")));
     assertThat(response.statusCode()).isEqualTo(503);
     assertThat(response.body()).contains("1 of 2 alerts rejected");
     assertThat(response.headers().firstValue("Content-Type").orElseThrow())
         .startsWith("application/json");
-    assertThat(alerting.alerts).hasSize(1);
+    assertThat(member.alerts()).hasSize(1);
   }
 
   @Test
@@ -193,13 +198,13 @@ class ApiV2Test {
   @Test
   void missingTimesGetDefaults() throws Exception {
     post("/alerts", "[{\"labels\":{\"a\":\"b\"},\"startsAt\":\"0001-01-01T00:00:00.000Z\"}]");
-    post("/alerts", "[{\"labels\":{\"a\":\"b\"},\"endsAt\":\"2026-01-01T00:00:00Z\"}]");
+    post("/alerts", "[{\"labels\":{\"a\":\"c\"},\"endsAt\":\"2026-01-01T00:00:00Z\"}]");
 
-    var open = alerting.alerts.get(0);
-    assertThat(open.startsAt()).isEqualTo(FakeAlerting.NOW);
-    assertThat(open.endsAt()).isEqualTo(FakeAlerting.NOW.plusSeconds(300));
+    var open = member.alerts().get(0);
+    assertThat(open.startsAt()).isEqualTo(VirtualMember.NOW);
+    assertThat(open.endsAt()).isEqualTo(VirtualMember.NOW.plusSeconds(300));
     assertThat(open.timedOut()).isTrue();
-    var ended = alerting.alerts.get(1);
+    var ended = member.alerts().get(1);
     assertThat(ended.startsAt()).isEqualTo(Instant.parse("2026-01-01T00:00:00Z"));
     assertThat(ended.timedOut()).isFalse();
   }
@@ -217,7 +222,7 @@ class ApiV2Test {
     assertThat(response.body())
         .isEqualTo(
             "\"at least one label pair required\\nstart time must be before end" + " time\"\n");
-    assertThat(alerting.alerts).hasSize(1);
+    assertThat(member.alerts()).hasSize(1);
   }
 
   @Test
@@ -298,7 +303,7 @@ class ApiV2Test {
              "startsAt":"0001-01-01T00:00:00Z","endsAt":"2026-01-02T04:00:00Z",
              "createdBy":"me","comment":""}
             """);
-    assertThat(created.body()).isEqualTo("{\"silenceID\":\"" + FakeAlerting.ID + "\"}\n");
+    assertThat(created.body()).isEqualTo("{\"silenceID\":\"" + VirtualMember.ID + "\"}\n");
     String shown =
         """
         {"id":"%s","status":{"state":"active"},"updatedAt":"2026-01-02T03:04:05.678Z",\
@@ -306,14 +311,15 @@ class ApiV2Test {
         "matchers":[{"isEqual":true,"isRegex":false,"name":"foo","value":"bar"}],\
         "startsAt":"2026-01-02T03:04:05.678Z"}\
         """
-            .formatted(FakeAlerting.ID);
+            .formatted(VirtualMember.ID);
     assertThat(get("/silences").body()).isEqualTo("[" + shown + "]\n");
-    assertThat(get("/silence/" + FakeAlerting.ID).body()).isEqualTo(shown + "\n");
+    assertThat(get("/silence/" + VirtualMember.ID).body()).isEqualTo(shown + "\n");
     assertThat(get("/silences?active=false").body()).isEqualTo("[]\n");
     assertThat(get("/silences?filter=" + encoded("foo=\"bar\"")).body()).contains("\"bar\"");
     assertThat(get("/silences?filter=" + encoded("foo=\"baz\"")).body()).isEqualTo("[]\n");
-    assertThat(send(to("/silence/" + FakeAlerting.ID).DELETE()).statusCode()).isEqualTo(200);
-    HttpResponse<String> gone = get("/silence/" + FakeAlerting.ID);
+    assertThat(send(to("/silence/" + VirtualMember.ID).DELETE()).statusCode()).isEqualTo(200);
+    assertThat(get("/silence/" + VirtualMember.ID).body()).contains("\"state\":\"expired\"");
+    HttpResponse<String> gone = get("/silence/" + VirtualMember.SECOND_ID);
     assertThat(gone.statusCode()).isEqualTo(404);
     assertThat(gone.body()).isEmpty();
     assertThat(get("/silence/x").body())
@@ -352,10 +358,14 @@ class ApiV2Test {
         .startsWith(
             """
             {"cluster":{"name":"a","peers":[{"address":"127.0.0.1:1","name":"a"}],\
-            "status":"ready"},"config":{"original":"route:\\n  receiver: team-x\\n"},\
+            "status":"ready"},"config":{"original":%s},\
             "uptime":"2026-01-02T03:04:05.678Z","versionInfo":{\
-            """)
-        .contains("\"version\":\"0.34.0\"");
+            """
+                .formatted(
+                    new ObjectMapper()
+                        .writeValueAsString(
+                            member.services().member().pipeline().config().printed())))
+        .contains("route:\\n  receiver: team-x\\n", "\"version\":\"0.34.0\"");
     assertThat(get("/receivers?receiver_matchers=" + encoded("name=\"team-y\"")).body())
         .isEqualTo("[{\"labels\":{\"name\":\"team-y\"},\"name\":\"team-y\"}]\n");
   }

@@ -12,6 +12,8 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.AlertPool;
 import tocsin.labels.MatcherParser;
+import tocsin.server.member.services.AlertService;
+import tocsin.silence.SilenceRequest;
 
 class NameModesTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -28,15 +30,14 @@ class NameModesTest {
     return AlertPosts.read(
         body(text),
         () -> NOW,
-        new Alerting.Admission(labels -> labels, _ -> Duration.ofMinutes(5)),
+        new AlertService.Admission(labels -> labels, _ -> Duration.ofMinutes(5)),
         parser::accepts,
         AlertBounds.NONE,
         AlertPool.small(),
         (_, _, _) -> {});
   }
 
-  private static Alerting.PostedSilence silence(MatcherParser parser, String name)
-      throws IOException {
+  private static SilenceRequest silence(MatcherParser parser, String name) throws IOException {
     String text =
         """
         {"matchers": [{"name": "ok", "value": "1", "isRegex": false},

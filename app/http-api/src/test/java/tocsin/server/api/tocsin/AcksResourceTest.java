@@ -11,12 +11,13 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.labels.MatcherParser;
-import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.server.fixture.VirtualMember;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
@@ -24,7 +25,7 @@ import tocsin.server.http.LoopbackServer;
 class AcksResourceTest {
   private static final String PATH = "/api/tocsin/v1/acks";
 
-  private final FakeAlerting alerting = new FakeAlerting();
+  @AutoClose private final VirtualMember member = new VirtualMember();
   private final HttpClient client = HttpClient.newHttpClient();
   private HttpServer server;
 
@@ -36,20 +37,21 @@ class AcksResourceTest {
             "/",
             List.of(
                 new Errors(List.of()),
-                new AcksResource(new FakeAckService(alerting), alerting, matchers::one)),
+                new AcksResource(
+                    member.services().acks(), member.services().alerts(), matchers::one)),
             new PrometheusRegistry());
     fires("web-1");
     fires("web-2");
   }
 
   private void fires(String instance) {
-    alerting.alerts.add(
+    member.fire(
         new Alert(
             Labels.of("alertname", "Slow", "instance", instance),
             Labels.EMPTY,
-            FakeAlerting.NOW,
-            FakeAlerting.NOW.plusSeconds(300),
-            FakeAlerting.NOW,
+            VirtualMember.NOW,
+            VirtualMember.NOW.plusSeconds(300),
+            VirtualMember.NOW,
             "",
             false));
   }
@@ -71,7 +73,7 @@ class AcksResourceTest {
 
   @Test
   void alertsAreAcknowledgedAndUnacknowledged() throws Exception {
-    String first = alerting.alerts.getFirst().fingerprint().toString();
+    String first = member.alerts().getFirst().fingerprint().toString();
 
     String one =
         ask("POST", "", "{\"fingerprint\":\"%s\",\"createdBy\":\"ann\"}".formatted(first)).body();

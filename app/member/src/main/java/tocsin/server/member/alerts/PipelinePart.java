@@ -6,8 +6,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.cluster.ClusterTiming;
@@ -29,6 +30,7 @@ import tocsin.server.files.RestoreMarker;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.member.environment.MemberSettings;
 import tocsin.server.member.environment.Outputs;
 import tocsin.server.member.environment.StartException;
@@ -231,10 +233,17 @@ public final class PipelinePart {
 
   /// What each team uses of its limits.
   public Map<Limit, Map<String, Long>> usageByTeam() throws InterruptedException {
-    try {
-      return loop.ask(pipeline::usageByTeam).get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("reading the usage of teams failed", e);
-    }
+    return read(AlertPipeline::usageByTeam);
+  }
+
+  /// Computes a value on the pipeline's loop, and waits for it.
+  public <T> T read(Function<AlertPipeline, T> question) throws InterruptedException {
+    return LoopCalls.read(loop, () -> question.apply(pipeline));
+  }
+
+  /// Starts a change on the pipeline's loop, and waits for its result.
+  public <T> T write(Function<AlertPipeline, CompletionStage<T>> change)
+      throws InterruptedException {
+    return LoopCalls.await(loop, () -> change.apply(pipeline));
   }
 }

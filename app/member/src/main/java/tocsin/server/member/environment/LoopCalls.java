@@ -11,10 +11,20 @@ import tocsin.loop.EventLoop;
 public final class LoopCalls {
   private LoopCalls() {}
 
+  /// Computes a value on a loop, and waits for it.
+  public static <T> T read(EventLoop loop, Supplier<T> question) throws InterruptedException {
+    return await(loop.ask(question));
+  }
+
   /// Starts work on a loop, and waits for its result.
   public static <T> T await(EventLoop loop, Supplier<CompletionStage<T>> work)
       throws InterruptedException {
-    return await(loop.ask(work).thenCompose(result -> result));
+    return await(start(loop, work));
+  }
+
+  /// Starts work on a loop, and returns its future result.
+  public static <T> CompletableFuture<T> start(EventLoop loop, Supplier<CompletionStage<T>> work) {
+    return loop.ask(work).thenCompose(result -> result);
   }
 
   /// Rethrows the cause, so that a disk error or a full loop gets its usual response.

@@ -14,6 +14,7 @@ import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.AlertSink;
 import tocsin.server.shadow.AlertmanagerClient;
+import tocsin.silence.Silence;
 
 /// The programs that a member sends to.
 public interface Outputs {
@@ -44,6 +45,9 @@ public interface Outputs {
 
   /// Shows tracing the alerts that an evaluation of rules has just produced.
   default void evaluated(List<Alert> alerts) {}
+
+  /// Shows the event recorder a silence before and after a request.
+  default void silenceChanged(Optional<Silence> before, Optional<Silence> after) {}
 
   /// Runs a write of alerts to the pipeline, which tracing may record.
   <T> CompletableFuture<T> ingest(List<Alert> alerts, Supplier<CompletableFuture<T>> store);

@@ -30,6 +30,7 @@ import tocsin.rules.schedule.RuleManager;
 import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.Environment;
+import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.member.environment.Work;
 
 /// Wires the rule manager and its event loop.
@@ -169,7 +170,7 @@ public final class RulesPart {
 
   /// The keys of the groups in each dependency cycle.
   public List<List<String>> cycles() throws InterruptedException {
-    return await(rules.cycles());
+    return LoopCalls.await(rules.cycles());
   }
 
   /// The configuration and sample coverage of each live member.
@@ -182,25 +183,17 @@ public final class RulesPart {
   }
 
   public Map<String, Long> runningByTeam() throws InterruptedException {
-    return await(rules.runningByTeam());
+    return LoopCalls.await(rules.runningByTeam());
   }
 
   /// How the live groups use external storages.
   public List<StorageAccess> storageAccess() throws InterruptedException {
-    return storages.hasExternal() ? await(rules.storageAccess()) : List.of();
+    return storages.hasExternal() ? LoopCalls.await(rules.storageAccess()) : List.of();
   }
 
   /// The current state of all groups.
   public List<RuleGroupView> groups() throws InterruptedException {
-    return await(rules.groups());
-  }
-
-  private static <T> T await(CompletableFuture<T> future) throws InterruptedException {
-    try {
-      return future.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException("reading rule state failed", e);
-    }
+    return LoopCalls.await(rules.groups());
   }
 
   public RoutedStorages storages() {

@@ -15,27 +15,21 @@ import tocsin.server.member.environment.LoopCalls;
 ///
 /// @param <Q> a key
 /// @param <A> its state on the loop
-/// @param <V> its view
-public final class BatchedReader<Q, A, V> implements BatchedList<V> {
+final class BatchedReader<Q, A> implements BatchedList<A> {
   private final EventLoop loop;
   private final Iterator<List<Q>> questions;
   private final Function<List<Q>, List<A>> onLoop;
-  private final Function<A, V> shown;
+
   private @Nullable CompletableFuture<List<A>> ahead;
 
   /// Starts fetching the first batch.
   ///
   /// @param onLoop runs on the loop, and may omit items
-  /// @param shown runs on the reading thread
-  public BatchedReader(
-      EventLoop loop,
-      List<List<Q>> questions,
-      Function<List<Q>, List<A>> onLoop,
-      Function<A, V> shown) {
+  BatchedReader(EventLoop loop, List<List<Q>> questions, Function<List<Q>, List<A>> onLoop) {
     this.loop = loop;
     this.questions = questions.iterator();
     this.onLoop = onLoop;
-    this.shown = shown;
+
     askAhead();
   }
 
@@ -56,14 +50,12 @@ public final class BatchedReader<Q, A, V> implements BatchedList<V> {
   }
 
   @Override
-  public List<V> next() throws InterruptedException {
+  public List<A> next() throws InterruptedException {
     while (ahead != null) {
       List<A> found = LoopCalls.await(ahead);
       askAhead();
       if (!found.isEmpty()) {
-        var part = new ArrayList<V>(found.size());
-        found.forEach(each -> part.add(shown.apply(each)));
-        return part;
+        return found;
       }
     }
     return List.of();

@@ -25,12 +25,12 @@ public record HistoryPart(
   /// How long a query waits for the peers' latest events before it answers without them.
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
-  public EventStore store() {
+  EventStore store() {
     return disk.store();
   }
 
   /// Brings the store up to date, and returns the reasons that it may not be.
-  public List<String> synchronize() throws InterruptedException {
+  List<String> synchronize() throws InterruptedException {
     var warnings = new ArrayList<String>();
     if (!disk.flush()) {
       warnings.add("This member has not stored its latest events yet");
@@ -66,7 +66,7 @@ public record HistoryPart(
   /// Adds the results of other members' attempts to this member's view of a destination.
   ///
   /// @param outboxAttempts the failed attempts of its undelivered notifications
-  public Destination withClusterHealth(Destination local, long outboxAttempts) {
+  Destination withClusterHealth(Destination local, long outboxAttempts) {
     return store()
         .deliveries()
         .of(local.place().toString())

@@ -17,7 +17,7 @@ public final class ScopeMatchers {
   }
 
   /// The teams of a scope whose alerts the matchers can match.
-  public static List<String> teams(Scope scope, List<Matcher> matchers) {
+  static List<String> teams(Scope scope, List<Matcher> matchers) {
     return scope.values().stream()
         .filter(team ->
             matchers.stream()
@@ -27,7 +27,7 @@ public final class ScopeMatchers {
 
   /// Why a caller with a scope cannot silence with these matchers, if so. The scope's matcher must
   /// not turn a list that is invalid without it into a silence of the whole team.
-  public static Optional<String> problem(Scope scope, List<Matcher> matchers) {
+  static Optional<String> problem(Scope scope, List<Matcher> matchers) {
     if (matchers.stream().allMatch(ScopeMatchers::matchesEmpty)) {
       return Optional.of("at least one matcher must not match the empty string");
     }

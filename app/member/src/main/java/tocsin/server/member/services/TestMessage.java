@@ -10,19 +10,18 @@ import tocsin.notify.Notification;
 
 /// A test notification. It is clearly marked and has its own group, so it cannot affect a real
 /// incident.
-public final class TestMessage {
+final class TestMessage {
   private static final String REASON = "test";
 
   private TestMessage() {}
 
-  public static Notification firing(String receiver, Instant now) {
+  static Notification firing(String receiver, Instant now) {
     Alert alert = alert(receiver, now, now.plus(Duration.ofMinutes(5)));
     return message(receiver, alert, now, Map.of());
   }
 
   /// Its resolved notification.
-  public static Notification resolved(
-      String receiver, Instant now, Map<String, String> receiverData) {
+  static Notification resolved(String receiver, Instant now, Map<String, String> receiverData) {
     return message(receiver, alert(receiver, now, now), now, receiverData);
   }
 

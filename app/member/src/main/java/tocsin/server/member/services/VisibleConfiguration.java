@@ -21,10 +21,10 @@ import tocsin.routing.Route;
 /// amtool and Grafana parse the first YAML document as an `alertmanager.yml`. Unless the scope has
 /// just one, that is the visible routing tree with the names that it refers to. The configuration
 /// of the scope's teams follows.
-public final class VisibleConfiguration {
+final class VisibleConfiguration {
   private VisibleConfiguration() {}
 
-  public static String print(VisibleRouting routing) {
+  static String print(VisibleRouting routing) {
     List<RoutingFragment> own = routing.fragments();
     if (own.size() == 1 && own.getFirst().source().standalone()) {
       return own.getFirst().printed();

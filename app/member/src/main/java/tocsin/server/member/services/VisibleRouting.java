@@ -17,7 +17,7 @@ import tocsin.server.teams.TeamConfigs;
 /// It sees its own, and those of the server's routes that its alerts can take. It sees nothing that
 /// another team has configured. A receiver of the server that only this scope's alerts can reach is
 /// dedicated to it, so it also sees that receiver's health and outbox.
-public final class VisibleRouting {
+final class VisibleRouting {
   private final Scope scope;
   private final List<RoutingFragment> own;
   private final Set<String> ownReceivers = new HashSet<>();
@@ -34,7 +34,7 @@ public final class VisibleRouting {
 
   private final RouteSpec tree;
 
-  public VisibleRouting(Scope scope, Route root, TeamConfigs.InForce teams) {
+  VisibleRouting(Scope scope, Route root, TeamConfigs.InForce teams) {
     this.scope = scope;
     own = teams.fragments(scope);
     own.forEach(fragment -> fragment.receivers().forEach(each -> ownReceivers.add(each.name())));
@@ -94,45 +94,45 @@ public final class VisibleRouting {
         children);
   }
 
-  public Route tree() {
+  Route tree() {
     return Route.tree(tree);
   }
 
   /// The routing that the scope's teams have configured.
-  public List<RoutingFragment> fragments() {
+  List<RoutingFragment> fragments() {
     return own;
   }
 
   /// Whether one of the scope's teams has configured a receiver.
-  public boolean owns(String receiver) {
+  boolean owns(String receiver) {
     return ownReceivers.contains(receiver);
   }
 
-  public boolean isForeign(String receiver) {
+  boolean isForeign(String receiver) {
     return foreignReceivers.contains(receiver);
   }
 
-  public boolean isForeignInterval(String name) {
+  boolean isForeignInterval(String name) {
     return foreignIntervals.contains(name);
   }
 
   /// Whether a receiver is the scope's own, or its alerts can reach it.
-  public boolean lists(String receiver) {
+  boolean lists(String receiver) {
     return owns(receiver) || reached.contains(receiver);
   }
 
   /// Whether a receiver is the scope's own, or dedicated to it.
-  public boolean monitors(String receiver) {
+  boolean monitors(String receiver) {
     return owns(receiver) || (reached.contains(receiver) && !shared.contains(receiver));
   }
 
   /// Whether a group can hold only this scope's alerts.
-  public boolean confinesGroup(String groupKey) {
+  boolean confinesGroup(String groupKey) {
     return confinedKeys.stream().anyMatch(groupKey::startsWith);
   }
 
   /// Whether a key names only this scope's groups. Routes with different receivers can share one.
-  public boolean previewsGroup(String groupKey) {
+  boolean previewsGroup(String groupKey) {
     return confinesGroup(groupKey) && foreignKeys.stream().noneMatch(groupKey::startsWith);
   }
 }

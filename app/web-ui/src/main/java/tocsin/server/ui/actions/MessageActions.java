@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
@@ -17,31 +16,32 @@ import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
+import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;
-import tocsin.server.api.alertmanager.AlertFilter;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
-import tocsin.server.api.tocsin.AckService;
-import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AlertFilter;
+import tocsin.server.member.services.Services;
+import tocsin.server.member.services.SilenceView;
 import tocsin.server.ui.alerts.AckResult;
 import tocsin.server.ui.silences.SilencePlan;
+import tocsin.silence.SilenceAnswer;
+import tocsin.silence.SilenceRequest;
 
 /// Acknowledges or silences the alerts of a message. Its methods return when the change is durable.
 ///
 /// @param scope what it acts on; empty for everything
-public record MessageActions(
-    Alerting alerting, AckService acks, Supplier<Route> routes, Optional<Scope> scope) {
+public record MessageActions(Services services, Optional<Scope> scope) {
 
   /// A request that is repeated within this time updates its silences instead of adding more.
   private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
 
   /// Actions that are not confined yet.
-  public MessageActions(Alerting alerting, AckService acks, Supplier<Route> routes) {
-    this(alerting, acks, routes, Optional.empty());
+  public MessageActions(Services services) {
+    this(services, Optional.empty());
   }
 
   MessageActions within(Optional<Scope> other) {
-    return new MessageActions(alerting, acks, routes, other);
+    return new MessageActions(services, other);
   }
 
   /// For the user, if no alert is left to act on.
@@ -81,7 +81,7 @@ public record MessageActions(
   /// The matching alerts that have started since the message.
   List<Labels> newer(AlertReference selector) throws InterruptedException {
     return matching(selector)
-        .map(Alerting.AlertView::alert)
+        .map(AlertView::alert)
         .filter(alert -> !selector.coversStart(alert.startsAt()))
         .map(Alert::labels)
         .sorted()
@@ -94,27 +94,26 @@ public record MessageActions(
     matching(selector)
         .filter(view -> !view.status().silencedBy().isEmpty())
         .forEach(view -> notes.put(view.alert().fingerprint(), "It is silenced already."));
-    RequestScope.within(scope, () -> AckResult.byAlert(acks))
+    AckResult.byAlert(services.acks(), scope)
         .forEach((alert, held) ->
             notes.merge(
                 alert, AckResult.holder(held), (silenced, holder) -> silenced + " " + holder));
     return notes;
   }
 
-  private Stream<Alerting.AlertView> matching(AlertReference selector) throws InterruptedException {
-    Route root = RequestScope.within(Optional.empty(), routes::get);
+  private Stream<AlertView> matching(AlertReference selector) throws InterruptedException {
+    Route root = services.routing().root();
     return find(labels -> selector.matches(labels, root));
   }
 
-  private Stream<Alerting.AlertView> find(Predicate<Labels> wanted) throws InterruptedException {
-    return RequestScope.within(scope, () -> alerting.alerts(AlertFilter.of(wanted)).rest())
-        .stream();
+  private Stream<AlertView> find(Predicate<Labels> wanted) throws InterruptedException {
+    return services.alerts().alerts(scope, AlertFilter.of(wanted)).rest().stream();
   }
 
   Result acknowledge(Request request) throws RejectedException, InterruptedException {
-    var ack = new AckService.Word(request.author(), request.comment(), request.duration());
+    var ack = new AckService.AckRequest(request.author(), request.comment(), request.duration());
     List<Fingerprint> alerts = firing(request.alerts()).stream().map(Labels::fingerprint).toList();
-    AckResult result = RequestScope.within(scope, () -> AckResult.taking(acks, alerts, ack));
+    AckResult result = AckResult.taking(services.acks(), scope, alerts, ack);
     if (result.isEmpty()) {
       throw new RejectedException(notFiring(request.alerts()));
     }
@@ -131,30 +130,30 @@ public record MessageActions(
       throw new RejectedException(notFiring(request.alerts()));
     }
     List<List<Matcher>> plan = plan(alerts);
-    List<Alerting.SilenceView> recent =
-        RequestScope.within(scope, alerting::silences).stream()
+    List<SilenceView> recent =
+        services.silences().list(scope).stream()
             .filter(silence -> isRepeatedBy(silence, request))
             .toList();
-    Instant now = alerting.now();
+    Instant now = services.silences().now();
     Instant until = now.plus(request.duration());
     int stored = 0;
     for (List<Matcher> matchers : plan) {
-      Optional<Alerting.SilenceView> existing =
+      Optional<SilenceView> existing =
           recent.stream()
               .filter(silence -> Set.copyOf(silence.matchers()).equals(Set.copyOf(matchers)))
               .findFirst();
       // The duration counts from the first request, which keeps it within a policy's maximum.
-      until = existing.map(Alerting.SilenceView::startsAt).orElse(now).plus(request.duration());
+      until = existing.map(SilenceView::startsAt).orElse(now).plus(request.duration());
       var silence =
-          new Alerting.PostedSilence(
-              existing.map(Alerting.SilenceView::id),
+          new SilenceRequest(
+              existing.map(SilenceView::id),
               matchers,
-              existing.map(Alerting.SilenceView::startsAt),
+              existing.map(SilenceView::startsAt),
               until,
               request.author(),
               request.comment(),
               Map.of());
-      if (RequestScope.within(scope, () -> alerting.putSilence(silence))
+      if (services.silences().put(scope, silence, "")
           instanceof SilenceAnswer.Invalid(String reason)) {
         throw new RejectedException(
             (stored == 0
@@ -181,8 +180,8 @@ public record MessageActions(
                 "These alerts need too many silences. Create a broader one in the" + " console."));
   }
 
-  private boolean isRepeatedBy(Alerting.SilenceView silence, Request request) {
-    Duration age = Duration.between(silence.startsAt(), alerting.now());
+  private boolean isRepeatedBy(SilenceView silence, Request request) {
+    Duration age = Duration.between(silence.startsAt(), services.silences().now());
     return silence.state().equals("active")
         && silence.createdBy().equals(request.author())
         && silence.comment().equals(request.comment())

@@ -110,7 +110,7 @@ public final class SlackResource {
         new SlackSignature(
             Objects.toString(headers.getHeaderString("X-Slack-Request-Timestamp"), ""),
             Objects.toString(headers.getHeaderString("X-Slack-Signature"), ""));
-    if (!signature.isFresh(actions.alerting().now())) {
+    if (!signature.isFresh(actions.services().alerts().now())) {
       throw refuse(
           401,
           "unauthorized",

@@ -14,9 +14,8 @@ import tocsin.incident.Acknowledgements;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
-import tocsin.server.api.tocsin.AckService;
-import tocsin.server.api.tocsin.AckService.Acknowledged;
-import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AckService.Acknowledged;
 import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.TypedDuration;
 
@@ -30,27 +29,35 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
 
   private static final int MAX_NAMED = 3;
 
-  /// Acts in the scope of the request, and returns when the changes are durable.
-  public static AckResult of(AckService acks, List<Fingerprint> alerts, AckService.Word word)
+  /// Returns when the changes are durable.
+  public static AckResult of(
+      AckService acks,
+      Optional<Scope> scope,
+      List<Fingerprint> alerts,
+      AckService.AckRequest requested)
       throws InterruptedException {
-    Map<Fingerprint, Acknowledged> held = byAlert(acks);
-    held.values().removeIf(each -> each.by().isJoined() && each.by().by().equals(word.by()));
-    Optional<Scope> scope = RequestScope.current();
+    Map<Fingerprint, Acknowledged> held = byAlert(acks, scope);
+    held.values().removeIf(each -> each.by().isJoined() && each.by().by().equals(requested.by()));
+
     return new AckResult(
         alerts.stream()
             .filter(alert -> !held.containsKey(alert))
             .gather(
                 Gatherers.mapConcurrent(
-                    CONCURRENCY, alert -> acknowledge(acks, alert, word, scope)))
+                    CONCURRENCY, alert -> acknowledge(acks, alert, requested, scope)))
             .flatMap(Optional::stream)
             .toList(),
         alerts.stream().map(held::get).filter(Objects::nonNull).toList());
   }
 
   /// The same, and also takes the groups of the alerts.
-  public static AckResult taking(AckService acks, List<Fingerprint> alerts, AckService.Word word)
+  public static AckResult taking(
+      AckService acks,
+      Optional<Scope> scope,
+      List<Fingerprint> alerts,
+      AckService.AckRequest requested)
       throws InterruptedException {
-    AckService.Taken taken = acks.take(alerts, word);
+    AckService.Taken taken = acks.take(scope, alerts, requested);
     return new AckResult(taken.added(), taken.kept());
   }
 
@@ -60,17 +67,17 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
         Stream.concat(kept.stream(), other.kept.stream()).toList());
   }
 
-  public static Map<Fingerprint, Acknowledged> byAlert(AckService acks)
+  public static Map<Fingerprint, Acknowledged> byAlert(AckService acks, Optional<Scope> scope)
       throws InterruptedException {
     var held = new HashMap<Fingerprint, Acknowledged>();
-    acks.acknowledged().forEach(each -> held.put(each.alert().fingerprint(), each));
+    acks.acknowledged(scope).forEach(each -> held.put(each.alert().fingerprint(), each));
     return held;
   }
 
   private static Optional<Acknowledged> acknowledge(
-      AckService acks, Fingerprint alert, AckService.Word word, Optional<Scope> scope) {
+      AckService acks, Fingerprint alert, AckService.AckRequest requested, Optional<Scope> scope) {
     try {
-      return RequestScope.within(scope, () -> acks.acknowledge(alert, word));
+      return acks.acknowledge(scope, alert, requested);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.empty();

@@ -20,11 +20,11 @@ import java.util.stream.Gatherers;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
-import tocsin.server.api.tocsin.AckService;
-import tocsin.server.api.tocsin.AckService.Word;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.AckService.AckRequest;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
@@ -67,7 +67,8 @@ public final class AcksPage {
       throws InterruptedException {
     var form = new Fields(body);
     try {
-      Word word = word(form);
+      Optional<Scope> scope = RequestScope.current();
+      AckRequest requested = requested(form);
       List<Fingerprint> all = selected(target, form, uri);
       Set<Fingerprint> ofGroups =
           target.equals(SELECTED)
@@ -80,8 +81,8 @@ public final class AcksPage {
       Map<Boolean, List<Fingerprint>> taken =
           all.stream().collect(Collectors.partitioningBy(ofGroups::contains));
       AckResult result =
-          AckResult.taking(acks, taken.getOrDefault(true, List.of()), word)
-              .and(AckResult.of(acks, taken.getOrDefault(false, List.of()), word));
+          AckResult.taking(acks, scope, taken.getOrDefault(true, List.of()), requested)
+              .and(AckResult.of(acks, scope, taken.getOrDefault(false, List.of()), requested));
       return result.isEmpty()
           ? notFiring(uri, headers)
           : Notice.done(uri, back(target, uri), result.sentence());
@@ -121,7 +122,7 @@ public final class AcksPage {
       }
       List<Labels> ended =
           alerts.stream()
-              .map(AckResult.byAlert(acks)::get)
+              .map(AckResult.byAlert(acks, scope)::get)
               .filter(Objects::nonNull)
               .map(each -> each.alert().labels())
               .gather(
@@ -145,7 +146,7 @@ public final class AcksPage {
 
   private Optional<Labels> end(Labels alert, String author, Optional<Scope> scope) {
     try {
-      return RequestScope.within(scope, () -> acks.unacknowledge(alert.fingerprint(), author))
+      return acks.unacknowledge(scope, alert.fingerprint(), author)
           ? Optional.of(alert)
           : Optional.empty();
     } catch (InterruptedException _) {
@@ -154,7 +155,7 @@ public final class AcksPage {
     }
   }
 
-  private static Word word(Fields form) {
+  private static AckRequest requested(Fields form) {
     if (form.author().isEmpty()) {
       throw new IllegalArgumentException("Enter your name to acknowledge an alert.");
     }
@@ -162,7 +163,8 @@ public final class AcksPage {
       throw new IllegalArgumentException(
           "The name and the comment can have at most " + AckService.MAX_TEXT + " characters.");
     }
-    return new Word(form.author(), form.get("comment"), AckResult.duration(form.get("duration")));
+    return new AckRequest(
+        form.author(), form.get("comment"), AckResult.duration(form.get("duration")));
   }
 
   private List<Fingerprint> selected(String target, Fields form, UriInfo uri)

@@ -11,20 +11,21 @@ import java.util.function.Predicate;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.oncall.ReceiverGraph;
-import tocsin.server.api.tocsin.OutboxService;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.ReceiverService;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 
 /// Finds the alerts that a view lists.
 public record AlertFinder(
-    Snapshots snapshots, Function<String, List<Matcher>> parser, OutboxService outbox) {
+    Snapshots snapshots, Function<String, List<Matcher>> parser, ReceiverService receivers) {
   /// Applies the search and the receiver filter. If either is invalid, nothing matches.
   public AlertListing find(AlertQuery query) throws InterruptedException {
     Snapshot snapshot = snapshots.latest();
     Search search;
-    Predicate<String> receivers;
+    Predicate<String> isWanted;
     try {
       search = Search.parse(query.parameter("filter"), parser, snapshot.alertNames());
-      receivers = receiverFilter(query.parameter("receiver"));
+      isWanted = receiverFilter(query.parameter("receiver"));
     } catch (IllegalArgumentException e) {
       return new AlertListing(
           snapshot,
@@ -35,7 +36,7 @@ public record AlertFinder(
     }
     var matching = new ArrayList<NotificationGroup>();
     for (NotificationGroup group : snapshot.groups()) {
-      if (receivers.test(group.receiver())) {
+      if (isWanted.test(group.receiver())) {
         matching.add(
             new NotificationGroup(group.labels(), group.receiver(), search.filter(group.alerts())));
       }
@@ -49,13 +50,13 @@ public record AlertFinder(
     if (text.isEmpty()) {
       return _ -> true;
     }
-    ReceiverGraph reach = outbox.reach();
+    ReceiverGraph reach = receivers.reach();
     Matcher wanted =
         Matcher.of(
             reach.names().contains(text) ? MatchType.EQUAL : MatchType.MATCHES, "receiver", text);
     // An expression must not reveal the names of receivers that the user cannot list.
     var targets = new HashSet<>(Set.of(text));
-    outbox.receiverNames().stream().filter(wanted::matches).forEach(targets::add);
+    receivers.names(RequestScope.current()).stream().filter(wanted::matches).forEach(targets::add);
     var known = new HashMap<String, Boolean>();
     return name ->
         known.computeIfAbsent(

@@ -1,11 +1,13 @@
 package tocsin.server.ui.alerts;
 
+import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import tocsin.alert.AlarmText;
 import tocsin.alert.Alert;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.server.ui.page.Ago;
@@ -111,7 +113,7 @@ public record AlertRow(
       mutes.add(
           new Mute("silenced by", snapshot.silenceNames().getOrDefault(id, id), "silences/" + id));
     }
-    for (String source : status.inhibitedBy()) {
+    for (String source : Lists.transform(status.inhibitedBy(), Fingerprint::toString)) {
       mutes.add(
           new Mute(
               "inhibited by",

@@ -1,7 +1,7 @@
 package tocsin.server.ui.alerts;
 
 import java.util.Locale;
-import tocsin.server.api.alertmanager.Alerting;
+import tocsin.pipeline.AlertStatus;
 
 /// The state of an alert as the console shows and filters it.
 public enum DisplayState {
@@ -22,7 +22,7 @@ public enum DisplayState {
   }
 
   /// A silence takes precedence, because it is the one that a user can end.
-  static DisplayState of(Alerting.Status status) {
+  static DisplayState of(AlertStatus status) {
     if (!status.silencedBy().isEmpty()) {
       return SILENCED;
     }
@@ -33,10 +33,10 @@ public enum DisplayState {
       return MUTED;
     }
     return switch (status.state()) {
-      case "unprocessed" -> WAITING;
+      case UNPROCESSED -> WAITING;
       // The cause is outside the user's scope.
-      case "suppressed" -> INHIBITED;
-      default -> FIRING;
+      case SUPPRESSED -> INHIBITED;
+      case ACTIVE -> FIRING;
     };
   }
 }

@@ -11,7 +11,7 @@ import tocsin.alert.Alert;
 import tocsin.alert.Severity;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
+import tocsin.pipeline.AlertView;
 
 /// An alert in one notification group, with what filtering and sorting need.
 ///

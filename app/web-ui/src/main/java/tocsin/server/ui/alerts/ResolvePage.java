@@ -14,9 +14,10 @@ import java.util.HashSet;
 import java.util.List;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
-import tocsin.server.api.tocsin.AckService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
@@ -55,7 +56,10 @@ public final class ResolvePage {
       }
     }
     List<Alert> ended =
-        acks.resolve(alert -> ids.contains(alert.fingerprint()), new Fields(body).author());
+        acks.resolve(
+            RequestScope.current(),
+            alert -> ids.contains(alert.fingerprint()),
+            new Fields(body).author());
     snapshots.invalidate();
     if (ended.isEmpty()) {
       return render.error(

@@ -18,10 +18,11 @@ import tocsin.alert.Alert;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
 import tocsin.pipeline.PagesByHand;
-import tocsin.server.api.tocsin.AckService;
-import tocsin.server.api.tocsin.PageService;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.AckService;
+import tocsin.server.member.services.PageService;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
@@ -90,6 +91,7 @@ public final class RespondPage {
 
   private String pageSomebody(Fields form) throws InterruptedException {
     pages.page(
+        RequestScope.current(),
         form.get("receiver"),
         required(form.author(), "your name"),
         required(form.get("question"), "what you need"),
@@ -100,7 +102,8 @@ public final class RespondPage {
   private String addNote(Fields form) throws InterruptedException {
     List<Fingerprint> alert = alert(form).map(Alert::fingerprint).stream().toList();
     return acks.note(
-            form.get("only").isEmpty() ? acks.withGroups(alert) : alert,
+            RequestScope.current(),
+            form.get("only").isEmpty() ? acks.withGroups(RequestScope.current(), alert) : alert,
             required(form.author(), "your name"),
             required(form.get("text"), "a note"))
         .map(note -> "Added the note to " + Phrases.count(note.alerts().size(), "alert") + ".")
@@ -117,20 +120,20 @@ public final class RespondPage {
 
   private Optional<Alert> alert(Fields form) throws InterruptedException {
     Optional<Fingerprint> id = Snapshot.parseFingerprint(form.get("alert"));
-    return id.isEmpty() ? Optional.empty() : acks.firing(id.get());
+    return id.isEmpty() ? Optional.empty() : acks.firing(RequestScope.current(), id.get());
   }
 
   private Rendering.Page page(Fields form, String problem) throws InterruptedException {
-    Instant now = pages.alerting().now();
+    Instant now = pages.now();
     Optional<Alert> alert = alert(form);
     var model =
         new Model(
             alert.isEmpty() ? Optional.empty() : Optional.of(subject(alert.get(), now)),
             alert.isEmpty() && !form.get("alert").isEmpty(),
-            pages.receivers().stream()
+            pages.receivers(RequestScope.current()).stream()
                 .map(name -> new Choice(name, name.equals(form.get("receiver"))))
                 .toList(),
-            pages.recent().stream()
+            pages.recent(RequestScope.current()).stream()
                 .limit(MAX_PAGES)
                 .map(each -> new Dated<>(each, Ago.of(each.at(), now)))
                 .toList(),
@@ -142,13 +145,14 @@ public final class RespondPage {
   }
 
   private Subject subject(Alert alert, Instant now) throws InterruptedException {
-    Set<Fingerprint> group = Set.copyOf(acks.withGroups(List.of(alert.fingerprint())));
+    Set<Fingerprint> group =
+        Set.copyOf(acks.withGroups(RequestScope.current(), List.of(alert.fingerprint())));
     return new Subject(
         alert.fingerprint().toString(),
         alert.title(),
         group.size(),
         group.size() > 1,
-        acks.notes().reversed().stream()
+        acks.notes(RequestScope.current()).reversed().stream()
             .filter(note -> note.among(group).findAny().isPresent())
             .limit(MAX_NOTES)
             .map(note -> new Dated<>(note, Ago.of(note.at(), now)))

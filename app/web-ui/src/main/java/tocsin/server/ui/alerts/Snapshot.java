@@ -14,8 +14,8 @@ import tocsin.incident.Acknowledgement;
 import tocsin.incident.Note;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
+import tocsin.pipeline.AlertView;
+import tocsin.pipeline.GroupView;
 
 /// All alerts at one time.
 ///

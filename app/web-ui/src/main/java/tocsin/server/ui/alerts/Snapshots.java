@@ -16,11 +16,10 @@ import org.slf4j.LoggerFactory;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Scope;
-import tocsin.server.api.alertmanager.AlertFilter;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.tocsin.AckService;
+import tocsin.pipeline.GroupView;
 import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.AlertFilter;
+import tocsin.server.member.services.Services;
 import tocsin.server.ui.page.PerScope;
 import tocsin.server.ui.page.SilenceNames;
 
@@ -35,24 +34,26 @@ public final class Snapshots {
   private static final Duration LARGE_REFRESH_AGE = Duration.ofSeconds(4);
   private static final Duration LARGE_MAX_AGE = Duration.ofSeconds(15);
 
-  private final Alerting alerting;
-  private final AckService acks;
+  private final Services services;
   private final AtomicLong changes = new AtomicLong();
   private final PerScope<Slot> slots = new PerScope<>(Slot::new);
 
-  public Snapshots(Alerting alerting, AckService acks) {
-    this.alerting = alerting;
-    this.acks = acks;
+  public Snapshots(Services services) {
+    this.services = services;
   }
 
   /// The alerts in the scope of the current request.
   public Snapshot latest() throws InterruptedException {
-    return slots.of(RequestScope.current()).latest();
+    return latest(RequestScope.current());
   }
 
-  /// The values that a label has in the alerts of the current scope.
+  private Snapshot latest(Optional<Scope> scope) throws InterruptedException {
+    return slots.of(scope).latest(scope);
+  }
+
+  /// The values that a label has in the alerts of all teams.
   public Set<String> labelValues(String label) throws InterruptedException {
-    return latest().alerts().stream()
+    return latest(Optional.empty()).alerts().stream()
         .flatMap(alert -> alert.labels().find(label).stream())
         .collect(Collectors.toSet());
   }
@@ -69,11 +70,11 @@ public final class Snapshots {
     private final Semaphore loading = new Semaphore(1);
     private volatile @Nullable Loaded latest;
 
-    Snapshot latest() throws InterruptedException {
+    Snapshot latest(Optional<Scope> scope) throws InterruptedException {
       Snapshot cached = usable();
       if (cached != null) {
         if (isOlder(cached, LARGE_REFRESH_AGE) && loading.tryAcquire()) {
-          Optional<Scope> scope = RequestScope.current();
+
           Thread.ofVirtual().name("alert-snapshot").start(() -> loadAndRelease(scope));
         }
         return cached;
@@ -81,7 +82,7 @@ public final class Snapshots {
       loading.acquire();
       try {
         cached = usable();
-        return cached == null ? load() : cached;
+        return cached == null ? load(scope) : cached;
       } finally {
         loading.release();
       }
@@ -98,16 +99,16 @@ public final class Snapshots {
           : cached;
     }
 
-    private Snapshot load() throws InterruptedException {
+    private Snapshot load(Optional<Scope> scope) throws InterruptedException {
       long before = changes.get();
-      Snapshot snapshot = read();
+      Snapshot snapshot = read(scope);
       latest = new Loaded(snapshot, before);
       return snapshot;
     }
 
     private void loadAndRelease(Optional<Scope> scope) {
       try {
-        RequestScope.within(scope, this::load);
+        var _ = load(scope);
       } catch (InterruptedException | RuntimeException e) {
         LOG.atDebug().addKeyValue("err", e).log("Refreshing the console's alert list failed");
       } finally {
@@ -117,21 +118,30 @@ public final class Snapshots {
   }
 
   private boolean isOlder(Snapshot snapshot, Duration age) {
-    return Duration.between(snapshot.at(), alerting.now()).abs().compareTo(age) >= 0;
+    return Duration.between(snapshot.at(), services.alerts().now()).abs().compareTo(age) >= 0;
   }
 
-  private Snapshot read() throws InterruptedException {
+  private Snapshot read(Optional<Scope> scope) throws InterruptedException {
     Map<Fingerprint, Acknowledgement> byAlert = new HashMap<>();
-    acks.acknowledged().forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
-    List<GroupView> groups = alerting.groups(AlertFilter.ALL).rest();
-    return Snapshot.of(alerting.now(), groups, byAlert, silenceNames(groups), acks.notes());
+    services
+        .acks()
+        .acknowledged(scope)
+        .forEach(each -> byAlert.put(each.alert().fingerprint(), each.by()));
+    List<GroupView> groups = services.alerts().groups(scope, AlertFilter.ALL).rest();
+    return Snapshot.of(
+        services.alerts().now(),
+        groups,
+        byAlert,
+        silenceNames(scope, groups),
+        services.acks().notes(scope));
   }
 
-  private Map<String, String> silenceNames(List<GroupView> groups) throws InterruptedException {
+  private Map<String, String> silenceNames(Optional<Scope> scope, List<GroupView> groups)
+      throws InterruptedException {
     Set<String> ids = new HashSet<>();
     for (GroupView group : groups) {
       group.alerts().forEach(alert -> ids.addAll(alert.status().silencedBy()));
     }
-    return SilenceNames.of(ids, alerting);
+    return SilenceNames.of(scope, ids, services.silences());
   }
 }

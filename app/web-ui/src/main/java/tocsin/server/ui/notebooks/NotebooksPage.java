@@ -26,6 +26,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.NotebookService;
 import tocsin.server.notebooks.Notebook;
 import tocsin.server.notebooks.NotebookStore;
 import tocsin.server.notebooks.NotebookStore.Outcome;
@@ -51,14 +52,14 @@ public final class NotebooksPage {
   /// A form with more cells is refused without being rendered again.
   private static final int MAX_FORM_CELLS = 10 * NotebookStore.MAX_CELLS;
 
-  private final ScopedNotebooks store;
+  private final NotebookService store;
   private final Snapshots snapshots;
   private final AlertRules rules;
   private final Supplier<Instant> clock;
   private final Rendering render;
 
   public NotebooksPage(
-      ScopedNotebooks store,
+      NotebookService store,
       Snapshots snapshots,
       AlertRules rules,
       Supplier<Instant> clock,
@@ -75,9 +76,10 @@ public final class NotebooksPage {
   record ListModel(List<Row> notebooks, boolean nothing, int count, int limit) {}
 
   @GET
-  public Response list(@Context UriInfo uri, @Context HttpHeaders headers) {
+  public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
     List<Row> rows =
-        store.list().stream()
+        store.list(RequestScope.current()).stream()
             .sorted(
                 Comparator.comparing((Stored each) -> each.revisions().getFirst().savedAt())
                     .reversed())
@@ -93,7 +95,7 @@ public final class NotebooksPage {
             "notebooks",
             SECTION,
             SECTION,
-            new ListModel(rows, rows.isEmpty(), rows.size(), store.limit())),
+            new ListModel(rows, rows.isEmpty(), rows.size(), store.limit(RequestScope.current()))),
         uri,
         headers);
   }
@@ -126,8 +128,9 @@ public final class NotebooksPage {
   @GET
   @Path(ID)
   public Response show(
-      @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers) {
-    Stored stored = store.get(id);
+      @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
+      throws InterruptedException {
+    Stored stored = store.get(RequestScope.current(), id);
     List<Saved> revisions = revisions(stored);
     if (revisions.isEmpty()) {
       return render.error(
@@ -160,7 +163,8 @@ public final class NotebooksPage {
       @PathParam("id") String original,
       MultivaluedMap<String, String> body,
       @Context UriInfo uri,
-      @Context HttpHeaders headers) {
+      @Context HttpHeaders headers)
+      throws InterruptedException {
     var form = new Fields(body);
     String id = body.containsKey("copy") ? UUID.randomUUID().toString() : original;
     String version = body.containsKey("copy") ? "" : form.get("version");
@@ -189,22 +193,28 @@ public final class NotebooksPage {
     };
   }
 
-  private Outcome validateAndSave(String id, String version, Notebook draft, String author) {
+  private Outcome validateAndSave(String id, String version, Notebook draft, String author)
+      throws InterruptedException {
     try {
       var _ = TimeRange.parse(draft.range(), draft.end());
     } catch (IllegalArgumentException e) {
       return new Outcome.Rejected("Invalid " + e.getMessage());
     }
-    return store.write(id, version, Optional.of(draft), author);
+    return store.write(RequestScope.current(), id, version, Optional.of(draft), author);
   }
 
   @POST
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @Path(ID + "/delete")
   public Response delete(
-      @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri) {
+      @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri)
+      throws InterruptedException {
     return switch (store.write(
-        id, new Fields(body).get("version"), Optional.empty(), Caller.current().name())) {
+        RequestScope.current(),
+        id,
+        new Fields(body).get("version"),
+        Optional.empty(),
+        Caller.current().name())) {
       case Outcome.Written() ->
           Notice.done(
               uri, "notebooks", "Deleted the notebook " + new Fields(body).get("title") + ".");

@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Optional;
 import tocsin.labels.Labels;
 import tocsin.oncall.ReceiverGraph;
-import tocsin.server.api.tocsin.OutboxService;
 import tocsin.server.api.tocsin.ReceiverSteps;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.ReceiverService;
 import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Link;
 
@@ -30,16 +31,18 @@ record ChainView(String name, List<Step> steps) {
   ///
   /// @param schedule selects those that page it
   static List<ChainView> of(
-      OutboxService outbox, Optional<String> schedule, Instant now, int limit) {
-    ReceiverGraph reach = outbox.reach();
-    return outbox.receiverNames().stream()
+      ReceiverService receivers, Optional<String> schedule, Instant now, int limit) {
+    ReceiverGraph reach = receivers.reach();
+    return receivers.names(RequestScope.current()).stream()
         .filter(name -> !reach.steps(name).isEmpty())
         .filter(
             name -> schedule.isEmpty() || reach.of(name, now).schedules().contains(schedule.get()))
         .map(name ->
             new ChainView(
                 name,
-                ReceiverSteps.of(outbox, name, Labels.EMPTY, now).stream().map(Step::new).toList()))
+                ReceiverSteps.of(receivers, name, Labels.EMPTY, now).stream()
+                    .map(Step::new)
+                    .toList()))
         .filter(chain -> !chain.steps().isEmpty())
         .limit(limit)
         .toList();

@@ -9,7 +9,6 @@ import tocsin.labels.Matcher;
 import tocsin.oncall.Heartbeat;
 import tocsin.oncall.Heartbeats.State;
 import tocsin.oncall.Heartbeats.Status;
-import tocsin.server.http.RequestScope;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
 
@@ -17,10 +16,9 @@ import tocsin.server.ui.page.Link;
 ///
 /// @param href its explanation
 record HeartbeatRow(String name, String href, String state, Optional<Ago> lastPing, Ago due) {
-  /// Those that the caller may see, with the missing ones first.
+  /// The rows, with the missing ones first.
   static List<HeartbeatRow> of(List<Status> all, Instant now, int limit) {
     return all.stream()
-        .filter(each -> each.heartbeat().isVisibleTo(RequestScope.current()))
         .sorted(Comparator.comparing(each -> each.state() != State.MISSING))
         .limit(limit)
         .map(each -> of(each, now))

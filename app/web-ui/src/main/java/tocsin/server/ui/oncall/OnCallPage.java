@@ -23,25 +23,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import tocsin.loop.EventLoop;
-import tocsin.oncall.Calendars;
 import tocsin.oncall.Heartbeats;
 import tocsin.oncall.Roster;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
-import tocsin.server.api.tocsin.OutboxService;
-import tocsin.server.api.tocsin.OverrideService;
-import tocsin.server.api.tocsin.PageService;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
-import tocsin.server.member.environment.LoopCalls;
+import tocsin.server.member.services.HeartbeatService;
+import tocsin.server.member.services.ReceiverService;
+import tocsin.server.member.services.ScheduleService;
+import tocsin.server.member.services.Services;
 import tocsin.server.responses.ShiftChangesResponse;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
@@ -64,31 +60,10 @@ public final class OnCallPage {
   private static final int MAX_ITEMS = 50;
   private static final int MAX_CHANGES = 5;
 
-  private final Ports ports;
-  private final OutboxService outbox;
+  private final ScheduleService schedules;
+  private final HeartbeatService heartbeats;
+  private final ReceiverService receivers;
   private final Rendering render;
-
-  /// What the page reads and changes.
-  ///
-  /// @param loop that of the rosters, calendars and heartbeats
-  public record Ports(
-      Rosters rosters,
-      Calendars calendars,
-      Heartbeats heartbeats,
-      EventLoop loop,
-      PageService pages) {
-    /// Whether the menu should offer the page.
-    public boolean isConfigured() {
-      return !rosters.isEmpty() || !heartbeats.isEmpty();
-    }
-
-    /// The schedules in the scope of the request.
-    List<Roster> visible() {
-      return rosters.all().stream()
-          .filter(each -> each.schedule().isVisibleTo(RequestScope.current()))
-          .toList();
-    }
-  }
 
   record OverrideRow(String id, String effect, Ago from, Ago to, String note) {}
 
@@ -121,9 +96,10 @@ public final class OnCallPage {
       Optional<Excerpt<ChainView>> chains,
       String error) {}
 
-  public OnCallPage(Ports ports, OutboxService outbox, Rendering render) {
-    this.ports = ports;
-    this.outbox = outbox;
+  public OnCallPage(Services services, Rendering render) {
+    this.schedules = services.schedules();
+    this.heartbeats = services.heartbeats();
+    this.receivers = services.receivers();
     this.render = render;
   }
 
@@ -152,15 +128,16 @@ public final class OnCallPage {
     if (roster.isEmpty() && !isAway) {
       return unknown(fields.get("schedule"), uri, headers);
     }
-    var overrides = new OverrideService(ports.rosters(), ports.loop(), outbox::reach);
+
     try {
       if (roster.isEmpty()) {
-        Schedule first = overrides.schedulesOf(fields.get("away")).getFirst();
+        Schedule first =
+            schedules.schedulesOf(RequestScope.current(), fields.get("away")).getFirst();
         Rosters.Request request = request(fields, "away", first);
         return Notice.done(
             uri,
             Link.to("on-call").with("person", fields.get("away")).toString(),
-            saved(request, overrides.away(request)));
+            saved(request, schedules.away(RequestScope.current(), request)));
       }
       Schedule schedule = roster.get().schedule();
       String notice;
@@ -171,10 +148,10 @@ public final class OnCallPage {
                 .findFirst()
                 .map(each -> "Ended the override: " + effect(each.add(), each.remove()) + ".")
                 .orElse("That override has ended already.");
-        LoopCalls.await(ports.loop(), () -> ports.rosters().delete(schedule, fields.get("delete")));
+        schedules.delete(schedule, fields.get("delete"));
       } else {
         Rosters.Request request = request(fields, "remove", schedule);
-        notice = saved(request, List.of(overrides.add(schedule, request)));
+        notice = saved(request, List.of(schedules.add(schedule, request)));
       }
       return Notice.done(uri, ScheduleView.link(schedule.name()), notice);
     } catch (IllegalArgumentException e) {
@@ -191,9 +168,7 @@ public final class OnCallPage {
     return new Rosters.Request(
         fields.all("add").stream().findFirst(),
         fields.all(remove).stream().findFirst(),
-        fields.get("startsAt").isEmpty()
-            ? ports.loop().now()
-            : time(fields.get("startsAt"), schedule),
+        fields.get("startsAt").isEmpty() ? schedules.now() : time(fields.get("startsAt"), schedule),
         time(fields.get("endsAt"), schedule),
         fields.get("comment"),
         fields.author());
@@ -256,10 +231,7 @@ public final class OnCallPage {
   }
 
   private Optional<Roster> find(String name) {
-    return ports
-        .rosters()
-        .get(name)
-        .filter(each -> each.schedule().isVisibleTo(RequestScope.current()));
+    return schedules.get(RequestScope.current(), name);
   }
 
   private Response unknown(String name, UriInfo uri, HttpHeaders headers) {
@@ -269,11 +241,12 @@ public final class OnCallPage {
 
   private Page page(Optional<Roster> only, Fields query, Map<String, String> input, String error)
       throws InterruptedException {
-    Instant now = ports.loop().now();
+    Instant now = schedules.now();
     String login = Caller.current().name();
     boolean isAway = !input.getOrDefault("away", "").isEmpty();
     String person = query.get(isAway ? "away" : "person");
-    List<Roster> rosters = only.map(List::of).orElseGet(ports::visible);
+    List<Roster> rosters =
+        only.map(List::of).orElseGet(() -> schedules.list(RequestScope.current()));
     Paging.Cut<Roster> cut =
         Paging.cut(
             rosters,
@@ -286,14 +259,14 @@ public final class OnCallPage {
       views.add(
           ScheduleView.of(
               each,
-              onLoop(() -> ports.calendars().problems(each)),
-              ports.pages().open(each.schedule().name()),
+              schedules.calendarProblems(each),
+              schedules.open(RequestScope.current(), each.schedule().name()),
               login,
               now,
               single ? WEEKS_OF_ONE : WEEKS_OF_SEVERAL));
     }
-    List<Heartbeats.Status> heartbeats =
-        only.isPresent() ? List.of() : onLoop(ports.heartbeats()::list);
+    List<Heartbeats.Status> statuses =
+        only.isPresent() ? List.of() : heartbeats.list(RequestScope.current());
     var model =
         new Model(
             views,
@@ -305,15 +278,12 @@ public final class OnCallPage {
                 ? null
                 : PersonalShifts.of(rosters, person, login, now),
             isAway ? input : Map.of(),
-            Excerpt.of(HeartbeatRow.of(heartbeats, now, MAX_ITEMS + 1)),
+            Excerpt.of(HeartbeatRow.of(statuses, now, MAX_ITEMS + 1)),
             Excerpt.of(
-                ChainView.of(outbox, only.map(each -> each.schedule().name()), now, MAX_ITEMS + 1)),
+                ChainView.of(
+                    receivers, only.map(each -> each.schedule().name()), now, MAX_ITEMS + 1)),
             error);
     return new Page("on-call", SECTION, SECTION, 10, model);
-  }
-
-  private <T> T onLoop(Supplier<T> read) throws InterruptedException {
-    return LoopCalls.await(ports.loop(), () -> CompletableFuture.completedFuture(read.get()));
   }
 
   private static Details details(Roster roster, Map<String, String> input, Instant now) {

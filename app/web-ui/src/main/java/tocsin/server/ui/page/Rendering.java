@@ -53,15 +53,6 @@ public final class Rendering {
   private final boolean hasRuleEditor;
   private final BooleanSupplier hasOnCall;
 
-  /// Renders pages with an empty banner.
-  public Rendering(Assets assets) {
-    this(assets, new Banner(_ -> List.of()), new TeamPicker(Optional::empty, _ -> Set.of()));
-  }
-
-  public Rendering(Assets assets, Banner banner, TeamPicker picker) {
-    this(assets, banner, picker, false, () -> false);
-  }
-
   /// Renders pages that may link to the rule editor and to the on-call page.
   public Rendering(
       Assets assets,

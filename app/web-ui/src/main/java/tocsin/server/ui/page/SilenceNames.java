@@ -1,10 +1,12 @@
 package tocsin.server.ui.page;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.labels.Scope;
+import tocsin.server.member.services.SilenceService;
+import tocsin.server.member.services.SilenceView;
 
 /// Names silences by author and comment, because an ID means nothing to a reader.
 public final class SilenceNames {
@@ -13,11 +15,11 @@ public final class SilenceNames {
   private SilenceNames() {}
 
   /// The names of those of the silences that still exist, by ID.
-  public static Map<String, String> of(Set<String> ids, Alerting alerting)
-      throws InterruptedException {
+  public static Map<String, String> of(
+      Optional<Scope> scope, Set<String> ids, SilenceService service) throws InterruptedException {
     return ids.isEmpty()
         ? Map.of()
-        : alerting.silences().stream()
+        : service.list(scope).stream()
             .filter(silence -> ids.contains(silence.id()))
             .collect(Collectors.toMap(SilenceView::id, SilenceNames::of));
   }

@@ -15,11 +15,12 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tocsin.config.settings.Scopes;
 import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.labels.Scope;
 import tocsin.server.http.Caller;
-import tocsin.server.http.RequestScope;
+import tocsin.server.member.configuration.ActiveConfiguration;
 
 /// Decides which teams the console shows. A browser keeps the user's choice in a cookie, which
 /// grants nothing: a choice that the user's roles do not allow is ignored.
@@ -36,7 +37,22 @@ public final class TeamPicker {
   private final LabelValues alerts;
 
   /// The label of scopes, and the teams that the configuration names.
-  public record Teams(String label, Set<String> names) {}
+  public record Teams(String label, Set<String> names) {
+    /// Empty if the configuration has no teams.
+    public static Optional<Teams> of(ActiveConfiguration config) {
+      Scopes scopes = config.scopes();
+      var names = new TreeSet<>(scopes.teams().keySet());
+      config
+          .teams()
+          .inForce()
+          .documents()
+          .forEach(
+              each -> each.document().owner().ifPresent(owner -> names.addAll(owner.values())));
+      return names.isEmpty() && !scopes.enabled()
+          ? Optional.empty()
+          : Optional.of(new Teams(scopes.label(), names));
+    }
+  }
 
   /// Finds the teams that have alerts.
   @FunctionalInterface
@@ -129,7 +145,7 @@ public final class TeamPicker {
     }
     var names = new HashSet<String>();
     try {
-      names.addAll(RequestScope.within(Optional.empty(), () -> alerts.of(label)));
+      names.addAll(alerts.of(label));
     } catch (RejectedExecutionException e) {
       // The status pages must open while the member is overloaded.
       LOG.atDebug().addKeyValue("err", e).log("The team picker lists only configured teams");

@@ -17,12 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import tocsin.config.ScheduleSyntax;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.silences.SilenceService;
-import tocsin.server.api.silences.SilenceService.Rejection;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.RecurringSilenceService;
+import tocsin.server.member.services.RecurringSilenceService.Rejection;
+import tocsin.server.member.services.SilenceService;
+import tocsin.server.member.services.SilenceView;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Ago;
@@ -41,16 +43,19 @@ import tocsin.silence.SilenceWindows;
 public final class RecurringPage {
   private static final String SECTION = "Silences";
 
-  private final SilenceService service;
-  private final Alerting alerting;
+  private final RecurringSilenceService service;
+  private final SilenceService silenceService;
   private final SilenceEditor editor;
   private final Rendering render;
 
   public RecurringPage(
-      SilenceService service, Alerting alerting, AlertFinder finder, Rendering render) {
+      RecurringSilenceService service,
+      SilenceService silenceService,
+      AlertFinder finder,
+      Rendering render) {
     this.service = service;
-    this.alerting = alerting;
-    this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
+    this.silenceService = silenceService;
+    this.editor = new SilenceEditor(silenceService, finder.snapshots(), finder.parser());
     this.render = render;
   }
 
@@ -86,8 +91,9 @@ public final class RecurringPage {
   @GET
   public Response list(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    List<Alerting.SilenceView> silences = alerting.silences();
-    List<Row> rows = service.list().stream().map(each -> row(each, silences)).toList();
+    List<SilenceView> silences = silenceService.list(RequestScope.current());
+    List<Row> rows =
+        service.list(RequestScope.current()).stream().map(each -> row(each, silences)).toList();
     return render.answer(
         new Page(
             "recurring",
@@ -158,10 +164,9 @@ public final class RecurringPage {
         replace ? opened.conflictWith(present, "") : Optional.empty();
     // An edit by a logged-in user keeps the author, as that of a silence does.
     String author =
-        edited
-            .filter(_ -> !Caller.current().name().isEmpty())
-            .map(RecurringSilence::createdBy)
-            .orElseGet(fields::author);
+        edited.isPresent() && !Caller.current().name().isEmpty()
+            ? edited.get().createdBy()
+            : fields.author();
     WindowFields window = schedule.isBlank() ? WindowFields.of(fields) : WindowFields.DEFAULT;
     if (conflict.isPresent() && edited.isPresent() && isUnchanged(window, schedule, opened)) {
       Optional<WindowFields> theirs = WindowFields.of(edited.get().schedule());
@@ -197,7 +202,7 @@ public final class RecurringPage {
     if (body.containsKey("preview")) {
       return render.answer(previewPage(form, silence), uri, headers);
     }
-    Optional<Rejection> rejection = service.save(silence, form.replace());
+    Optional<Rejection> rejection = service.save(RequestScope.current(), silence, form.replace());
     return rejection.isEmpty()
         ? changed(uri, "Saved the recurring silence " + form.name() + ".")
         : render.answer(422, formPage(form, rejection.get().reason()), uri, headers);
@@ -208,14 +213,14 @@ public final class RecurringPage {
   public Response delete(@PathParam("name") String name, @Context UriInfo uri)
       throws InterruptedException {
     return service
-        .delete(name, Caller.current().name())
+        .delete(RequestScope.current(), name, Caller.current().name())
         .map(rejection ->
             render.error(rejection.status(), SECTION, "Not deleted", rejection.reason(), uri))
         .orElseGet(() -> changed(uri, "Deleted the recurring silence " + name + "."));
   }
 
   private Optional<RecurringSilence> find(String name) throws InterruptedException {
-    return service.list().stream()
+    return service.list(RequestScope.current()).stream()
         .map(RecurringEntry::definition)
         .filter(each -> each.name().equals(name))
         .findFirst();
@@ -254,7 +259,7 @@ public final class RecurringPage {
     return Notice.done(uri, "recurring-silences", notice);
   }
 
-  private Row row(RecurringEntry entry, List<Alerting.SilenceView> silences) {
+  private Row row(RecurringEntry entry, List<SilenceView> silences) {
     RecurringSilence silence = entry.definition();
     return new Row(
         silence,
@@ -269,7 +274,7 @@ public final class RecurringPage {
   }
 
   /// Whether no silence is left for a window that has been scheduled.
-  private static boolean isSkipped(String name, Instant end, List<Alerting.SilenceView> silences) {
+  private static boolean isSkipped(String name, Instant end, List<SilenceView> silences) {
     return silences.stream()
         .noneMatch(each ->
             !each.isExpired()
@@ -290,7 +295,7 @@ public final class RecurringPage {
   }
 
   private Page previewPage(Form form, RecurringSilence silence) throws InterruptedException {
-    Optional<String> problem = service.problem(silence);
+    Optional<String> problem = service.problem(RequestScope.current(), silence);
     if (problem.isPresent()) {
       return formPage(form, problem.get());
     }
@@ -298,7 +303,7 @@ public final class RecurringPage {
         new FormModel(
             form,
             "",
-            PolicyHints.of(service.settings()),
+            PolicyHints.of(silenceService.settings()),
             upcoming(silence, 5, _ -> false),
             Optional.of(editor.preview(List.of(silence.matchers())))));
   }
@@ -306,7 +311,7 @@ public final class RecurringPage {
   private Page formPage(Form form, String error) {
     return page(
         new FormModel(
-            form, error, PolicyHints.of(service.settings()), List.of(), Optional.empty()));
+            form, error, PolicyHints.of(silenceService.settings()), List.of(), Optional.empty()));
   }
 
   private static Page page(FormModel model) {

@@ -10,12 +10,11 @@ import java.util.Set;
 import java.util.function.Function;
 import tocsin.labels.Contradictions;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.PostedSilence;
-import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.SilenceAuthors;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.SilenceService;
+import tocsin.server.member.services.SilenceView;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.alerts.AlertRow;
 import tocsin.server.ui.alerts.ListedAlert;
@@ -23,10 +22,12 @@ import tocsin.server.ui.alerts.Snapshot;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Phrases;
+import tocsin.silence.SilenceAnswer;
+import tocsin.silence.SilenceRequest;
 
 /// Validates, previews and stores the silences of a form.
 record SilenceEditor(
-    Alerting alerting, Snapshots snapshots, Function<String, List<Matcher>> parser) {
+    SilenceService service, Snapshots snapshots, Function<String, List<Matcher>> parser) {
   private static final int PREVIEW_ROWS = 20;
 
   /// The error of each field and of the whole form; empty where there is none.
@@ -98,7 +99,8 @@ record SilenceEditor(
     List<String> filters = form.filters();
     var ids = new ArrayList<String>();
     for (String filter : filters) {
-      SilenceAnswer answer = put(caller, request(form, filter, edited.filter(_ -> ids.isEmpty())));
+      SilenceAnswer answer =
+          put(caller, request(form, filter, ids.isEmpty() ? edited : Optional.empty()));
       if (!(answer instanceof SilenceAnswer.Stored(String id))) {
         String saved =
             ids.isEmpty()
@@ -116,7 +118,7 @@ record SilenceEditor(
   }
 
   private String generalError(SilenceForm form) {
-    Instant now = alerting.now();
+    Instant now = service.now();
     if (form.createdBy().isEmpty() || form.comment().isEmpty()) {
       return "Enter your name and a comment.";
     }
@@ -134,15 +136,15 @@ record SilenceEditor(
         : "This silence no longer exists.";
   }
 
-  private PostedSilence request(SilenceForm form, String filter, Optional<SilenceView> edited) {
-    return new PostedSilence(
+  private SilenceRequest request(SilenceForm form, String filter, Optional<SilenceView> edited) {
+    return new SilenceRequest(
         edited.filter(each -> !each.isExpired()).map(SilenceView::id),
         edited
             .map(SilenceView::matchers)
             .filter(stored -> Fields.normalize(AlertQuery.text(stored)).equals(filter))
             .orElseGet(() -> parser.apply(filter)),
         form.start(),
-        form.end(alerting.now()),
+        form.end(service.now()),
         unlessChanged(edited.map(SilenceView::createdBy), form.createdBy()),
         unlessChanged(edited.map(SilenceView::comment), form.comment()),
         edited.map(SilenceView::annotations).orElse(Map.of()));
@@ -160,7 +162,7 @@ record SilenceEditor(
     }
     return put(
         caller,
-        new PostedSilence(
+        new SilenceRequest(
             Optional.of(silence.id()),
             silence.matchers(),
             Optional.of(silence.startsAt()),
@@ -170,14 +172,15 @@ record SilenceEditor(
             silence.annotations()));
   }
 
-  private SilenceAnswer put(Caller caller, PostedSilence silence) throws InterruptedException {
-    SilenceAnswer answer = alerting.putSilence(SilenceAuthors.savedBy(silence, caller));
+  private SilenceAnswer put(Caller caller, SilenceRequest silence) throws InterruptedException {
+    SilenceAnswer answer =
+        service.put(RequestScope.current(), SilenceAuthors.savedBy(silence, caller), caller.name());
     snapshots.invalidate();
     return answer;
   }
 
   boolean expire(String id, Caller caller) throws InterruptedException {
-    boolean known = alerting.expireSilence(id, caller.name());
+    boolean known = service.expire(RequestScope.current(), id, caller.name());
     snapshots.invalidate();
     return known;
   }

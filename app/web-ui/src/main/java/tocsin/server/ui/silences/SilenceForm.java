@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
+import tocsin.server.member.services.SilenceView;
 import tocsin.server.ui.alerts.AlertQuery;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.OpenedVersion;

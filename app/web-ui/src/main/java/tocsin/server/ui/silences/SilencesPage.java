@@ -15,17 +15,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import tocsin.config.web.Role;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.SilenceAnswer;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
 import tocsin.server.api.alertmanager.SilenceAuthors;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.RequiresRole;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
+import tocsin.server.member.services.SilenceView;
 import tocsin.server.ui.alerts.AlertFinder;
 import tocsin.server.ui.alerts.AlertListing;
 import tocsin.server.ui.alerts.AlertQuery;
@@ -41,7 +40,7 @@ import tocsin.server.ui.silences.SilenceEditor.Errors;
 import tocsin.server.ui.silences.SilenceEditor.Outcome;
 import tocsin.server.ui.silences.SilenceEditor.Preview;
 import tocsin.silence.Silence;
-import tocsin.silence.SilenceSettings;
+import tocsin.silence.SilenceAnswer;
 
 /// `/silences`: the list, and the forms that create, edit, extend and expire silences.
 @Path("/silences")
@@ -49,18 +48,17 @@ import tocsin.silence.SilenceSettings;
 public final class SilencesPage {
   private static final String SECTION = "Silences";
 
-  private final Alerting alerting;
-  private final Supplier<SilenceSettings> settings;
+  private final SilenceService service;
+
   private final AlertFinder finder;
   private final SilenceEditor editor;
   private final Rendering render;
 
-  public SilencesPage(
-      Alerting alerting, Supplier<SilenceSettings> settings, AlertFinder finder, Rendering render) {
-    this.alerting = alerting;
-    this.settings = settings;
+  public SilencesPage(SilenceService service, AlertFinder finder, Rendering render) {
+    this.service = service;
+
     this.finder = finder;
-    this.editor = new SilenceEditor(alerting, finder.snapshots(), finder.parser());
+    this.editor = new SilenceEditor(service, finder.snapshots(), finder.parser());
     this.render = render;
   }
 
@@ -82,7 +80,10 @@ public final class SilencesPage {
       throws InterruptedException {
     var model =
         SilenceList.of(
-            alerting.silences(), Fields.of(uri), finder.snapshots().latest(), finder.parser());
+            service.list(RequestScope.current()),
+            Fields.of(uri),
+            finder.snapshots().latest(),
+            finder.parser());
     return render.answer(new Page("silences", SECTION, SECTION, 10, model), uri, headers);
   }
 
@@ -91,14 +92,14 @@ public final class SilencesPage {
   public Response detail(
       @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    SilenceView silence = alerting.silence(id).orElse(null);
+    SilenceView silence = service.get(RequestScope.current(), id).orElse(null);
     if (silence == null) {
       return notFound(id, uri);
     }
     var model =
         new Detail(
             SilenceList.Row.of(
-                silence, SilenceList.mutedCounts(finder.snapshots().latest()), alerting.now()),
+                silence, SilenceList.mutedCounts(finder.snapshots().latest()), service.now()),
             editor.preview(List.of(silence.matchers())));
     return render.answer(new Page("silence", "Silence", SECTION, 10, model), uri, headers);
   }
@@ -116,7 +117,7 @@ public final class SilencesPage {
   public Response edit(
       @PathParam("id") String id, @Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    Optional<SilenceView> silence = alerting.silence(id);
+    Optional<SilenceView> silence = service.get(RequestScope.current(), id);
     if (silence.isEmpty()) {
       return notFound(id, uri);
     }
@@ -231,7 +232,7 @@ public final class SilencesPage {
       @Context HttpHeaders headers)
       throws InterruptedException {
     var fields = new Fields(body);
-    Optional<SilenceView> edited = alerting.silence(id);
+    Optional<SilenceView> edited = service.get(RequestScope.current(), id);
     OpenedVersion opened = OpenedVersion.of(fields);
     OpenedVersion present =
         edited.map(SilenceForm::version).orElse(OpenedVersion.of("State", "deleted"));
@@ -267,7 +268,7 @@ public final class SilencesPage {
   public Response extend(
       @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri)
       throws InterruptedException {
-    Optional<SilenceView> silence = alerting.silence(id);
+    Optional<SilenceView> silence = service.get(RequestScope.current(), id);
     if (silence.isEmpty()) {
       return notFound(id, uri);
     }
@@ -308,7 +309,7 @@ public final class SilencesPage {
   @Path("{id}/expire")
   public Response expire(@PathParam("id") String id, @Context UriInfo uri)
       throws InterruptedException {
-    Optional<SilenceView> silence = alerting.silence(id);
+    Optional<SilenceView> silence = service.get(RequestScope.current(), id);
     return silence.isPresent() && editor.expire(id, Caller.current())
         ? backTo(
             id, uri, "Expired the silence of " + AlertQuery.text(silence.get().matchers()) + ".")
@@ -334,7 +335,7 @@ public final class SilencesPage {
               "Silenced "
                   + String.join("; ", submitted.filters())
                   + " until "
-                  + Phrases.time(submitted.end(alerting.now()))
+                  + Phrases.time(submitted.end(service.now()))
                   + ".");
       case Outcome.Rejected(var form, var errors) ->
           render.answer(
@@ -371,7 +372,7 @@ public final class SilencesPage {
             edited.map(each -> each.id() + "/edit").orElse("new"),
             editing,
             !form.also().isEmpty(),
-            PolicyHints.of(settings.get()),
+            PolicyHints.of(service.settings()),
             version,
             conflict);
     return Page.still("silence-form", editing ? "Edit silence" : "New silence", SECTION, model);

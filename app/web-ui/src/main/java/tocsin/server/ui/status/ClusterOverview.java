@@ -7,11 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import tocsin.rules.RuleMemberView;
 import tocsin.rules.SampleCoverage;
 import tocsin.server.api.alertmanager.ClusterStatus;
 import tocsin.server.api.tocsin.PeerProgress;
+import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.ui.page.Phrases;
 
 /// The model of the cluster page.
@@ -43,6 +45,26 @@ public record ClusterOverview(
   /// What a member has loaded.
   public record Configuration(
       String rules, String routing, String samples, int ownedGroups, List<String> outdated) {}
+
+  /// The cluster as a member sees it now.
+  public static ClusterOverview of(MeshPart mesh, List<RuleMemberView> advertised) {
+    return of(ClusterStatus.of(mesh), advertised)
+        .with(PeerProgress.of(mesh.inDetail()), missingPeers(mesh));
+  }
+
+  /// A sentence for each member that is missing.
+  private static List<String> missingPeers(MeshPart mesh) {
+    var byAddress = new TreeMap<String, String>();
+    mesh.absentPeers()
+        .forEach(peer ->
+            byAddress.put(
+                peer.address(),
+                peer.text() + (peer.hasLeft() ? " was stopped" : " does not respond")));
+    mesh.reachability()
+        .unreachable()
+        .forEach(peer -> byAddress.put(peer.address(), peer.message()));
+    return List.copyOf(byAddress.values());
+  }
 
   /// Combines the member list with what the members advertise.
   public static ClusterOverview of(ClusterStatus cluster, List<RuleMemberView> advertised) {

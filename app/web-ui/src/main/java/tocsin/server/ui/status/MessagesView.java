@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import tocsin.server.api.tocsin.OutboxService;
-import tocsin.server.api.tocsin.OutboxService.Previewed;
+import tocsin.server.http.RequestScope;
+import tocsin.server.member.services.PreviewService;
+import tocsin.server.member.services.PreviewService.Previewed;
 import tocsin.server.ui.page.RouteText;
 import tocsin.server.ui.status.ReceiverPage.Choice;
 
@@ -38,19 +39,22 @@ record MessagesView(List<Choice> groups, List<Card> cards) {
   /// @param own the keys of its groups
   /// @param asked the key of a group; by default the first
   static Optional<MessagesView> of(
-      OutboxService outbox, String receiver, List<String> own, String asked)
+      PreviewService previews, String receiver, List<String> own, String asked)
       throws InterruptedException {
-    List<Previewed> examples = outbox.preview(receiver, "");
+    List<Previewed> examples = previews.preview(RequestScope.current(), receiver, "");
     if (examples.isEmpty()) {
       return Optional.empty();
     }
     Set<String> ownKeys = Set.copyOf(own);
     List<String> keys =
-        outbox.currentGroups().stream()
+        previews.currentGroups(RequestScope.current()).stream()
             .filter(key -> own.isEmpty() || ownKeys.contains(key))
             .toList();
     String wanted = asked.isEmpty() && !keys.isEmpty() ? keys.getFirst() : asked;
-    List<Previewed> real = keys.contains(wanted) ? outbox.preview(receiver, wanted) : List.of();
+    List<Previewed> real =
+        keys.contains(wanted)
+            ? previews.preview(RequestScope.current(), receiver, wanted)
+            : List.of();
     var choices = new ArrayList<>(List.of(new Choice(EXAMPLE, "Example alerts", real.isEmpty())));
     keys.stream()
         .limit(MAX_GROUPS)

@@ -25,12 +25,15 @@ import tocsin.notify.SendResult.Refused;
 import tocsin.notify.SendResult.Retryable;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
-import tocsin.server.api.tocsin.OutboxService;
-import tocsin.server.api.tocsin.OutboxService.Tested;
-import tocsin.server.api.tocsin.ReceiverHealth;
 import tocsin.server.api.tocsin.ReceiverSteps;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.OutboxService;
+import tocsin.server.member.services.PreviewService;
+import tocsin.server.member.services.ReceiverService;
+import tocsin.server.member.services.ReceiverService.Tested;
+import tocsin.server.member.services.Services;
 import tocsin.server.responses.StepsResponse;
 import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
@@ -46,11 +49,15 @@ import tocsin.server.ui.page.RouteText;
 public final class ReceiverPage {
   private static final int MAX_ENTRIES = 100;
 
+  private final ReceiverService receivers;
   private final OutboxService outbox;
+  private final PreviewService previews;
   private final Rendering render;
 
-  public ReceiverPage(OutboxService outbox, Rendering render) {
-    this.outbox = outbox;
+  public ReceiverPage(Services services, Rendering render) {
+    this.receivers = services.receivers();
+    this.outbox = services.outbox();
+    this.previews = services.previews();
     this.render = render;
   }
 
@@ -137,7 +144,7 @@ public final class ReceiverPage {
     String notice =
         switch (form.field("do")) {
           case "test" ->
-              outbox.test(form.name()).orElse(List.of()).stream()
+              receivers.test(RequestScope.current(), form.name()).orElse(List.of()).stream()
                   .map(ReceiverPage::testResult)
                   .collect(Collectors.joining("\n"));
           case "retry" -> decide(form, OutboxEntry.State.ASKED, "Retrying");
@@ -181,14 +188,14 @@ public final class ReceiverPage {
             .filter(key ->
                 form.field("all").equals("true") || key.toString().equals(form.field("letter")))
             .toList();
-    int count = outbox.decide(chosen, as);
+    int count = outbox.decide(RequestScope.current(), chosen, as);
     return count == 0
         ? "Nothing was changed: it had been delivered or discarded already."
         : verb + " " + Phrases.count(count, "notification") + " to " + form.name() + ".";
   }
 
   private List<Outbox.Entry> outboxEntries(String receiver) throws InterruptedException {
-    return outbox.outboxEntries().stream()
+    return outbox.entries(RequestScope.current()).stream()
         .filter(entry -> entry.key().receiver().equals(receiver))
         .toList();
   }
@@ -196,19 +203,20 @@ public final class ReceiverPage {
   private Response respond(Form form, UriInfo uri, HttpHeaders headers)
       throws InterruptedException {
     String name = form.name();
-    if (outbox.receivers().stream().noneMatch(each -> each.name().equals(name))) {
+    if (receivers.monitored(RequestScope.current()).stream()
+        .noneMatch(each -> each.name().equals(name))) {
       return render.error(
           404, "Receivers", "No such receiver", Phrases.missing("receiver " + name), uri, headers);
     }
-    Instant now = outbox.now();
+    Instant now = receivers.now();
     List<Outbox.Entry> entries = outboxEntries(name);
     List<OutboxRow> rows =
         entries.stream().limit(MAX_ENTRIES).map(each -> outboxRow(each, now)).toList();
-    List<String> groups = outbox.groups(name);
+    List<String> groups = previews.groups(RequestScope.current(), name);
     // Like any output of a template, a preview can show the text of template files.
     Optional<MessagesView> messages =
         Rendering.mayEdit() && !Rendering.isLive(headers)
-            ? MessagesView.of(outbox, name, groups, form.field("alerts"))
+            ? MessagesView.of(previews, name, groups, form.field("alerts"))
             : Optional.empty();
     Labels alert = Labels.EMPTY;
     Instant at = now;
@@ -223,21 +231,22 @@ public final class ReceiverPage {
     } catch (DateTimeParseException _) {
       problem = "expected a time such as 2027-03-22T09:00Z";
     }
-    boolean hasSteps = !outbox.reach().steps(name).isEmpty() && outbox.isTestable(name);
+    boolean hasSteps =
+        !receivers.reach().steps(name).isEmpty() && receivers.owns(RequestScope.current(), name);
     var model =
         new Model(
             name,
-            ReceiverHealth.of(outbox).stream()
+            receivers.health(RequestScope.current()).stream()
                 .filter(line -> line.place().receiver().equals(name))
                 .map(line -> StatusPages.integrationRow(line, now))
                 .toList(),
-            ReceiverSteps.of(outbox, name, alert, at).stream().map(StepRow::new).toList(),
+            ReceiverSteps.of(receivers, name, alert, at).stream().map(StepRow::new).toList(),
             new Trial(hasSteps, form.field("labels"), form.field("at"), problem),
             rows,
             !rows.isEmpty(),
             entries.size(),
             entries.size() > MAX_ENTRIES,
-            outbox.isTestable(name),
+            receivers.owns(RequestScope.current(), name),
             preview(form, groups),
             messages);
     Response page =
@@ -270,8 +279,8 @@ public final class ReceiverPage {
       return new TemplatePreview(template, html, groups, "", "");
     }
     try {
-      return outbox
-          .render(group, template, html)
+      return previews
+          .render(RequestScope.current(), group, template, html)
           .map(text -> new TemplatePreview(template, html, groups, text, ""))
           .orElseGet(() ->
               new TemplatePreview(

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import tocsin.duration.DurationText;
 import tocsin.labels.Labels;
@@ -25,6 +24,7 @@ import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.member.services.Explanations;
+import tocsin.server.member.services.TeamRouting;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
@@ -33,18 +33,18 @@ import tocsin.server.ui.page.Rendering.Page;
 @Path("/routes")
 @Scoped(Scoping.CONFINED)
 public final class RoutesPage {
-  private final Supplier<Route> root;
+  private final TeamRouting routing;
   private final Function<String, List<Matcher>> matchers;
   private final Explanations explanations;
   private final Rendering render;
 
   public RoutesPage(
-      Supplier<Route> root,
+      TeamRouting routing,
       Function<String, List<Matcher>> matchers,
       Explanations explanations,
       Rendering render) {
     this.explanations = explanations;
-    this.root = root;
+    this.routing = routing;
     this.matchers = matchers;
     this.render = render;
   }
@@ -87,7 +87,7 @@ public final class RoutesPage {
     } catch (IllegalArgumentException e) {
       problem = String.valueOf(e.getMessage());
     }
-    Route tree = root.get();
+    Route tree = routing.visibleRoot(RequestScope.current());
     List<Route> reached = alert.map(tree::match).orElse(List.of());
     Set<String> ids = reached.stream().map(Route::id).collect(Collectors.toSet());
     var lines = new ArrayList<Line>();

@@ -15,9 +15,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tocsin.duration.DurationText;
-import tocsin.server.api.alertmanager.Alerting;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.SilenceService;
 import tocsin.server.shadow.Observation;
 import tocsin.server.shadow.ReportQuery;
 import tocsin.server.shadow.ShadowMode;
@@ -41,12 +42,12 @@ public final class ShadowPage {
   private static final Pattern GROUP_KEY = Pattern.compile("\\{}(?:/" + BRACED + ")*+:" + BRACED);
 
   private final Optional<ShadowMode> shadow;
-  private final Alerting alerting;
+  private final SilenceService service;
   private final Rendering render;
 
-  public ShadowPage(Optional<ShadowMode> shadow, Alerting alerting, Rendering render) {
+  public ShadowPage(Optional<ShadowMode> shadow, SilenceService service, Rendering render) {
     this.shadow = shadow;
-    this.alerting = alerting;
+    this.service = service;
     this.render = render;
   }
 
@@ -97,11 +98,12 @@ public final class ShadowPage {
     List<ShadowReport.Row> shown = rows.stream().limit(MAX_ROWS).toList();
     Map<String, String> silenceNames =
         SilenceNames.of(
+            RequestScope.current(),
             shown.stream()
                 .flatMap(row -> SILENCE_ID.matcher(row.reason()).results())
                 .map(MatchResult::group)
                 .collect(Collectors.toSet()),
-            alerting);
+            service);
     return new Model(
         true,
         since,
@@ -123,7 +125,7 @@ public final class ShadowPage {
     return new Row(
         row.result().label(),
         tone,
-        Ago.of(row.notification().at(), alerting.now()),
+        Ago.of(row.notification().at(), service.now()),
         row.notification(),
         RouteText.group(row.notification().groupKey()),
         // Only a copy from Alertmanager has a diagnosis of Tocsin.

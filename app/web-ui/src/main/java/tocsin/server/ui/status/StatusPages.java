@@ -20,12 +20,15 @@ import tocsin.config.web.Grant;
 import tocsin.config.web.Role;
 import tocsin.integration.Degradation;
 import tocsin.outbox.Health;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.tocsin.OutboxService;
-import tocsin.server.api.tocsin.ReceiverHealth;
+import tocsin.server.api.tocsin.Inbox;
 import tocsin.server.http.Caller;
+import tocsin.server.http.RequestScope;
 import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
+import tocsin.server.member.services.ReceiverHealth;
+import tocsin.server.member.services.ReceiverService;
+import tocsin.server.member.services.Services;
+import tocsin.server.member.services.TeamRouting;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.alerts.Snapshots;
 import tocsin.server.ui.page.Ago;
@@ -39,26 +42,25 @@ import tocsin.server.ui.page.Rendering.Page;
 public final class StatusPages {
   private static final int MAX_RECEIVED = 50;
 
-  private final Alerting alerting;
+  private final ReceiverService receivers;
+  private final TeamRouting routing;
   private final Supplier<ClusterOverview> cluster;
-  private final OutboxService outbox;
-  private final Supplier<List<Received>> received;
+  private final Inbox inbox;
   private final Build build;
   private final Snapshots snapshots;
   private final Rendering render;
 
   public StatusPages(
-      Alerting alerting,
+      Services services,
       Supplier<ClusterOverview> cluster,
-      OutboxService outbox,
-      Supplier<List<Received>> received,
+      Inbox inbox,
       Build build,
       Snapshots snapshots,
       Rendering render) {
-    this.alerting = alerting;
+    this.receivers = services.receivers();
+    this.routing = services.routing();
     this.cluster = cluster;
-    this.outbox = outbox;
-    this.received = received;
+    this.inbox = inbox;
     this.build = build;
     this.snapshots = snapshots;
     this.render = render;
@@ -129,30 +131,38 @@ public final class StatusPages {
     snapshots.latest().groups().stream()
         .collect(Collectors.groupingBy(NotificationGroup::receiver))
         .forEach((routed, own) ->
-            Stream.concat(Stream.of(routed), outbox.reach().others(routed).stream())
+            Stream.concat(Stream.of(routed), receivers.reach().others(routed).stream())
                 .forEach(name -> groups.computeIfAbsent(name, _ -> new ArrayList<>()).addAll(own)));
     Set<String> detailed =
-        outbox.receivers().stream().map(each -> each.name()).collect(Collectors.toSet());
-    List<Receiver> receivers =
-        alerting.receivers().stream()
+        receivers.monitored(RequestScope.current()).stream()
+            .map(each -> each.name())
+            .collect(Collectors.toSet());
+    List<Receiver> rows =
+        receivers.list(RequestScope.current()).stream()
             .map(view ->
                 receiver(
                     view.name(),
                     groups.getOrDefault(view.name(), List.of()),
                     detailed.contains(view.name())))
             .toList();
-    Instant now = alerting.now();
+    Instant now = receivers.now();
     List<Arrival> arrivals =
-        received.get().stream().limit(MAX_RECEIVED).map(each -> arrival(each, now)).toList();
+        inbox.notifications(RequestScope.current()).stream()
+            .limit(MAX_RECEIVED)
+            .map(each -> arrival(each, now))
+            .toList();
     List<IntegrationRow> integrations =
-        ReceiverHealth.of(outbox).stream().map(line -> integrationRow(line, now)).toList();
-    return new Receivers(receivers, integrations, arrivals, !arrivals.isEmpty());
+        receivers.health(RequestScope.current()).stream()
+            .map(line -> integrationRow(line, now))
+            .toList();
+    return new Receivers(rows, integrations, arrivals, !arrivals.isEmpty());
   }
 
   static IntegrationRow integrationRow(ReceiverHealth.Line line, Instant now) {
     Optional<Health.Failure> failure = line.health().lastFailure();
     boolean failing = line.health().failures() > 0;
-    Optional<Degradation> degraded = line.degradations().stream().findFirst().filter(_ -> !failing);
+    Optional<Degradation> degraded =
+        failing ? Optional.empty() : line.degradations().stream().findFirst();
     return new IntegrationRow(
         line.place().toString(),
         failing ? "failing" : line.health().lastSuccess().isPresent() ? "healthy" : "idle",
@@ -181,7 +191,7 @@ public final class StatusPages {
         detailed ? Link.to("receiver").with("name", name).toString() : "");
   }
 
-  private static Arrival arrival(Received received, Instant now) {
+  private static Arrival arrival(Inbox.Entry received, Instant now) {
     return new Arrival(
         "n" + Integer.toHexString(received.hashCode()),
         Ago.of(received.at(), now),
@@ -194,15 +204,15 @@ public final class StatusPages {
   private Status status() {
     var versions = new ArrayList<Fact>();
     build.versions().forEach((name, value) -> versions.add(new Fact(name, value)));
-    Instant now = alerting.now();
+    Instant now = receivers.now();
     // The server's problems and tocsin.yml can name any team.
     boolean unconfined = Caller.current().grant(Role.VIEWER).flatMap(Grant::scope).isEmpty();
     return new Status(
         Ago.of(build.started(), now),
         versions,
-        build.refused().get().filter(_ -> unconfined).map(at -> Ago.of(at, now)),
+        unconfined ? build.refused().get().map(at -> Ago.of(at, now)) : Optional.empty(),
         unconfined ? build.overload().get() : List.of(),
-        alerting.configuration(),
+        routing.configuration(RequestScope.current()),
         unconfined,
         unconfined ? build.ownFile().get() : "",
         Math.max(1, cluster.get().count()));

@@ -2,7 +2,6 @@ package tocsin.server.ui.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,20 +11,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.oncall.OnCallConfig;
-import tocsin.oncall.ReceiverGraph;
-import tocsin.outbox.DeliveryPolicies;
-import tocsin.outbox.DeliveryPolicy;
-import tocsin.server.api.alertmanager.Alerting.SilenceView;
-import tocsin.server.api.alertmanager.FakeAlerting;
+import tocsin.labels.Matcher;
+import tocsin.server.fixture.VirtualMember;
 import tocsin.server.ui.Site;
+import tocsin.silence.SilenceRequest;
 
 /// Silence forms, filters and the reload status.
 class FormsTest {
-  private static final Instant NOW = FakeAlerting.NOW;
+  private static final Instant NOW = VirtualMember.NOW;
 
   private final Site site = new Site();
-  private final FakeAlerting alerting = site.alerting;
+  private final VirtualMember member = site.member;
 
   @BeforeEach
   void start() throws Exception {
@@ -42,37 +38,28 @@ class FormsTest {
   }
 
   private void fires(String... labels) {
-    alerting.alerts.add(alert(labels));
+    member.fire(alert(labels));
   }
 
   @Test
   void editingASilenceKeepsItsAnnotations() throws Exception {
+    var request =
+        new SilenceRequest(
+            Optional.empty(),
+            List.of(Matcher.equal("a", "b")),
+            Optional.empty(),
+            NOW.plusSeconds(3_600),
+            "ada",
+            "c",
+            Map.of("ticket", "OPS-12"));
+    member.services().silences().put(Optional.empty(), request, "");
     site.post(
-        "/silences/new",
-        "filter=a%3D%22b%22&duration=1h&createdBy=ada&comment=c",
-        "Sec-Fetch-Site",
-        "same-origin");
-    SilenceView made = alerting.silences.get(FakeAlerting.ID);
-    alerting.silences.put(
-        made.id(),
-        new SilenceView(
-            made.id(),
-            made.state(),
-            made.matchers(),
-            made.startsAt(),
-            made.endsAt(),
-            made.updatedAt(),
-            made.createdBy(),
-            made.comment(),
-            Map.of("ticket", "OPS-12")));
-    site.post(
-        "/silences/" + made.id() + "/edit",
+        "/silences/" + VirtualMember.ID + "/edit",
         "filter=a%3D%22b%22&duration=2h&createdBy=ada&comment=longer",
         "Sec-Fetch-Site",
         "same-origin");
-    assertThat(alerting.silences.get(FakeAlerting.ID).comment()).isEqualTo("longer");
-    assertThat(alerting.silences.get(FakeAlerting.ID).annotations())
-        .containsEntry("ticket", "OPS-12");
+    assertThat(member.silences().getFirst().comment()).isEqualTo("longer");
+    assertThat(member.silences().getFirst().annotations()).containsEntry("ticket", "OPS-12");
   }
 
   @Test
@@ -98,19 +85,7 @@ class FormsTest {
   void theReceiverFilterIncludesEscalations() throws Exception {
     fires("alertname", "A");
     assertThat(site.get("/?receiver=lead").body()).contains("Nothing matches");
-    var terms =
-        new DeliveryPolicy(
-            Optional.empty(),
-            1,
-            Duration.ofHours(1),
-            DeliveryPolicy.Digest.NEVER,
-            Optional.empty(),
-            List.of(new DeliveryPolicy.Escalation("lead", Duration.ofMinutes(15))));
-    site.outbox.reach =
-        ReceiverGraph.offline(
-            Map.of("team-x", List.of(), "lead", List.of("email")),
-            new DeliveryPolicies(DeliveryPolicy.DEFAULT, Map.of("team-x", terms)),
-            OnCallConfig.NONE);
+    member.reload("outbox: {receivers: {team-x: {escalations: [{receiver: lead, after: 15m}]}}}");
     assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
   }
 }

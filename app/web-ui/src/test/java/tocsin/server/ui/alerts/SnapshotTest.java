@@ -8,30 +8,34 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.alertmanager.Alerting.Status;
+import tocsin.pipeline.AlertStatus;
+import tocsin.pipeline.AlertView;
+import tocsin.pipeline.GroupView;
 
 final class SnapshotTest {
   private static final Instant NOW = Instant.EPOCH;
   private static final Alert DOWN =
       new Alert(Labels.of("alertname", "Down"), Labels.EMPTY, NOW, Instant.MAX, NOW, "", false);
 
-  private static GroupView group(String receiver, Status status) {
+  private static GroupView group(String receiver, AlertStatus status) {
     return new GroupView(
+        "{}:{}",
+        "{}",
+        DOWN.labels(),
         Labels.EMPTY,
         receiver,
-        Labels.EMPTY,
-        List.of(new AlertView(DOWN, status, List.of("chat", "pager"))));
+        List.of(new AlertView(DOWN, status, List.of("chat", "pager"))),
+        Instant.EPOCH,
+        0);
   }
 
   @Test
   void anAlertThatOneOfItsRoutesMutesIsStillFiring() {
-    var muted = new Status("suppressed", List.of(), List.of("night"), List.of());
+    var muted = AlertStatus.of(List.of(), List.of(), List.of("night"));
     Snapshot all =
         Snapshot.of(
             NOW,
-            List.of(group("chat", muted), group("pager", Status.ACTIVE)),
+            List.of(group("chat", muted), group("pager", AlertStatus.ACTIVE)),
             Map.of(),
             Map.of(),
             List.of());

@@ -33,7 +33,6 @@ import tocsin.server.ui.FakeQueries;
 import tocsin.server.ui.FakeRules;
 import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
-import tocsin.server.ui.page.Rendering;
 
 class EvaluationsPageTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -51,8 +50,8 @@ class EvaluationsPageTest {
             List.of(
                 new Errors(List.of()),
                 assets,
-                new RulesPage(rules.service(), new FakeQueries(), () -> NOW, new Rendering(assets)),
-                new EvaluationsPage(rules.service(), () -> NOW, new Rendering(assets))));
+                new RulesPage(rules.service(), new FakeQueries(), () -> NOW, Site.rendering()),
+                new EvaluationsPage(rules.service(), () -> NOW, Site.rendering())));
   }
 
   @AfterEach

@@ -24,7 +24,6 @@ import tocsin.server.replay.Replays.State;
 import tocsin.server.ui.FakeMaking;
 import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
-import tocsin.server.ui.page.Rendering;
 
 class ReplayPageTest {
   private static final Instant NOW = Instant.parse("2026-01-05T12:00:00Z");
@@ -44,7 +43,7 @@ class ReplayPageTest {
                 new ReplayPage(
                     new ReplayPage.Replaying(replays, new FakeMaking()),
                     () -> NOW,
-                    new Rendering(assets))));
+                    Site.rendering())));
   }
 
   @AfterEach

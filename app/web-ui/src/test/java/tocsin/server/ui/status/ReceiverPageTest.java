@@ -11,29 +11,26 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import tocsin.server.api.tocsin.FakeOutboxService;
+import tocsin.server.fixture.OutboxScenario;
 import tocsin.server.http.Errors;
 import tocsin.server.http.HttpServer;
 import tocsin.server.http.LoopbackServer;
 import tocsin.server.ui.Site;
-import tocsin.server.ui.page.Assets;
-import tocsin.server.ui.page.Rendering;
 
 class ReceiverPageTest {
-  private final FakeOutboxService outbox =
-      new FakeOutboxService(Instant.parse("2026-01-02T03:04:05Z"));
+  @AutoClose private final OutboxScenario receivers = new OutboxScenario();
   private final HttpClient client = HttpClient.newHttpClient();
   private HttpServer server;
 
   @BeforeEach
   void start() throws Exception {
-    var page = new ReceiverPage(outbox, new Rendering(new Assets()));
+    var page = new ReceiverPage(receivers.member().services(), Site.rendering());
     server =
         LoopbackServer.start("", List.of(new Errors(List.of()), page), new PrometheusRegistry());
   }
@@ -86,8 +83,8 @@ class ReceiverPageTest {
 
   @Test
   void aQueryStringDoesNotRenderTemplates() throws Exception {
-    String group = URLEncoder.encode(FakeOutboxService.GROUP, StandardCharsets.UTF_8);
-    assertThat(page("pager&do=render&template=a&group=" + group))
+    String group = URLEncoder.encode(OutboxScenario.GROUP, StandardCharsets.UTF_8);
+    assertThat(page("pager&do=render&template=text+%3C%7B%7B%60a%60%7D%7D%3E&group=" + group))
         .contains("Try a template")
         .doesNotContain("text &lt;a&gt;");
   }
@@ -101,7 +98,8 @@ class ReceiverPageTest {
       String key = id.group(1).replace("&quot;", "\"").replace("&#39;", "'");
       post("same-origin", "name", name, "letter", key, "do", what);
     }
-    assertThat(outbox.decided()).containsExactly("ASKED chat", "DROPPED pager");
+    assertThat(receivers.requests()).containsOnly("chat");
+    assertThat(receivers.undelivered()).isEmpty();
   }
 
   @Test
@@ -111,18 +109,19 @@ class ReceiverPageTest {
             "<option value=\"{}:{alertname=&quot;Down&quot;}\">"
                 + "alertname=&quot;Down&quot; on route (default)</option>");
     String[] fields = {
-      "name", "pager", "do", "render", "group", FakeOutboxService.GROUP, "template", "a"
+      "name", "pager", "do", "render", "group", OutboxScenario.GROUP, "template", "text <{{ `a` }}>"
     };
     assertThat(post("same-origin", fields).body()).contains("<code>text &lt;a&gt;</code>");
     fields[7] = "{{";
-    assertThat(post("same-origin", fields).body()).contains("template: :1: as asked");
+    assertThat(post("same-origin", fields).body()).contains("template: :1: unclosed action");
   }
 
   @Test
   void aMailIsPreviewedInASandbox() throws Exception {
-    assertThat(page("chat"))
-        .contains("About {}:", "<iframe sandbox ", "srcdoc=\"&quot;&gt;&lt;script&gt;\"");
-    assertThat(page("chat&alerts=example")).contains("About </p>");
+    assertThat(page("mail"))
+        .contains(
+            "About Late", "<iframe sandbox ", "srcdoc=\"&quot;&gt;&lt;script&gt;&lt;/script&gt;\"");
+    assertThat(page("mail&alerts=example")).contains("About ExampleDiskFull</p>");
     assertThat(page("pager")).doesNotContain("Example alerts");
   }
 }

@@ -1,5 +1,6 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -7,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import tocsin.alert.Alert;
 import tocsin.alert.EventLabels;
@@ -22,25 +21,34 @@ import tocsin.outbox.IntegrationId;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.Responders;
 import tocsin.receipt.Replies;
-import tocsin.server.api.tocsin.AckService;
-import tocsin.server.http.RequestScope;
 import tocsin.server.member.alerts.PipelinePart;
-import tocsin.server.member.environment.LoopCalls;
 
-/// Implements the acknowledgement API on the pipeline's loop. An alert outside the scope of the
-/// request looks as if it were not firing.
-public final class PipelineAckService implements AckService {
+/// What responders do to alerts: acknowledgements, notes and resolutions. An alert outside the
+/// scope looks as if it were not firing.
+public final class AckService {
+  /// The most characters of a name, a comment or a note.
+  public static final int MAX_TEXT = 4_096;
+
+  /// A firing alert and its acknowledgement.
+  public record Acknowledged(Alert alert, Acknowledgement by) {}
+
+  /// A request to acknowledge.
+  ///
+  /// @param length the duration, unless the alert resolves first
+  public record AckRequest(String by, String comment, Duration length) {}
+
+  /// The acknowledgements that a taking has made, and those that were there.
+  public record Taken(List<Acknowledged> added, List<Acknowledged> kept) {}
+
   private final PipelinePart part;
 
-  /// Wraps a pipeline.
-  public PipelineAckService(PipelinePart part) {
+  AckService(PipelinePart part) {
     this.part = part;
   }
 
-  @Override
-  public List<Acknowledged> acknowledged() throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
-    return LoopCalls.await(part.loop().ask(() -> sorted(part.pipeline().acks().all()))).stream()
+  /// The acknowledged alerts, oldest first.
+  public List<Acknowledged> acknowledged(Optional<Scope> scope) throws InterruptedException {
+    return part.read(pipeline -> sorted(pipeline.acks().all())).stream()
         .filter(each -> scope.map(own -> own.contains(each.alert().labels())).orElse(true))
         .toList();
   }
@@ -54,15 +62,15 @@ public final class PipelineAckService implements AckService {
     return found;
   }
 
-  @Override
-  public Optional<Acknowledged> acknowledge(Fingerprint id, Word word) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
-    return order(pipeline ->
+  /// Acknowledges an alert, and waits until the write is durable. Empty if the alert is not firing.
+  public Optional<Acknowledged> acknowledge(
+      Optional<Scope> scope, Fingerprint id, AckRequest requested) throws InterruptedException {
+    return part.write(pipeline ->
         firing(pipeline, id, scope)
             .map(alert ->
                 pipeline
                     .acks()
-                    .put(alert, word.by(), word.comment(), word.length())
+                    .put(alert, requested.by(), requested.comment(), requested.length())
                     .thenApply(ack -> acknowledged(alert, ack)))
             .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
   }
@@ -71,10 +79,9 @@ public final class PipelineAckService implements AckService {
     return Optional.of(new Acknowledged(alert, ack));
   }
 
-  @Override
-  public Optional<Alert> firing(Fingerprint id) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
-    return LoopCalls.await(part.loop().ask(() -> firing(part.pipeline(), id, scope)));
+  /// The alert with a fingerprint, if it is firing.
+  public Optional<Alert> firing(Optional<Scope> scope, Fingerprint id) throws InterruptedException {
+    return part.read(pipeline -> firing(pipeline, id, scope));
   }
 
   private static Optional<Alert> firing(
@@ -82,41 +89,41 @@ public final class PipelineAckService implements AckService {
     return pipeline.responders().firing(List.of(id), scope).stream().findFirst();
   }
 
-  @Override
-  public List<Fingerprint> withGroups(List<Fingerprint> ids) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
+  /// Those of some alerts that fire, and the others in their groups.
+  public List<Fingerprint> withGroups(Optional<Scope> scope, List<Fingerprint> ids)
+      throws InterruptedException {
     Responders responders = part.pipeline().responders();
-    return LoopCalls.await(
-            part.loop()
-                .ask(() ->
-                    responders.withGroups(responders.firing(ids, scope), scope, part.reach())))
+    return part
+        .read(_ -> responders.withGroups(responders.firing(ids, scope), scope, part.reach()))
         .stream()
         .map(Alert::fingerprint)
         .toList();
   }
 
-  @Override
-  public Taken take(List<Fingerprint> ids, Word word) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
+  /// Acknowledges the firing alerts that nobody has, and for a short time those like them that join
+  /// their groups.
+  public Taken take(Optional<Scope> scope, List<Fingerprint> ids, AckRequest requested)
+      throws InterruptedException {
     Responders responders = part.pipeline().responders();
     TakenGroups.Taken taken =
-        order(_ ->
+        part.write(_ ->
             responders
                 .takenGroups()
                 .take(
                     responders.firing(ids, scope),
-                    word.by(),
-                    word.comment(),
-                    word.length(),
+                    requested.by(),
+                    requested.comment(),
+                    requested.length(),
                     scope));
     return new Taken(sorted(taken.added()), sorted(taken.kept()));
   }
 
-  @Override
-  public Optional<Note> note(List<Fingerprint> ids, String by, String text)
+  /// Adds a note, and waits until it is durable. Empty if none of the alerts is firing.
+  ///
+  /// @throws IllegalArgumentException if there are too many notes
+  public Optional<Note> note(Optional<Scope> scope, List<Fingerprint> ids, String by, String text)
       throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
-    return order(pipeline -> {
+    return part.write(pipeline -> {
       List<Alert> alerts = pipeline.responders().firing(ids, scope);
       return alerts.isEmpty()
           ? CompletableFuture.completedFuture(Optional.empty())
@@ -124,39 +131,35 @@ public final class PipelineAckService implements AckService {
     });
   }
 
-  @Override
-  public List<Note> notes() throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
+  /// The notes on firing alerts, oldest first.
+  public List<Note> notes(Optional<Scope> scope) throws InterruptedException {
     Responders responders = part.pipeline().responders();
-    return LoopCalls.await(
-            part.loop()
-                .ask(() ->
-                    responders
-                        .notes()
-                        .ofAll(id -> responders.firing(List.of(id), scope).stream().findFirst())))
+    return part
+        .read(pipeline -> responders.notes().ofAll(id -> firing(pipeline, id, scope)))
         .stream()
         .filter(note -> note.isVisibleTo(scope))
         .toList();
   }
 
-  @Override
-  public List<Alert> resolve(Predicate<Labels> selected, String by) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
+  /// Ends the firing alerts of event senders that pass a test, waits until that is durable, and
+  /// returns them.
+  public List<Alert> resolve(Optional<Scope> scope, Predicate<Labels> selected, String by)
+      throws InterruptedException {
     List<Fingerprint> ids =
-        LoopCalls.await(part.loop().ask(part.pipeline().views()::all)).stream()
+        part.read(pipeline -> pipeline.views().all()).stream()
             .filter(alert -> EventLabels.isEvent(alert.labels()) && selected.test(alert.labels()))
             .map(Alert::fingerprint)
             .toList();
-    return order(pipeline -> {
+    return part.write(pipeline -> {
       List<Alert> firing = pipeline.responders().firing(ids, scope);
       return pipeline.events().resolveByHand(firing, by).thenApply(_ -> firing);
     });
   }
 
-  @Override
-  public boolean unacknowledge(Fingerprint id, String by) throws InterruptedException {
-    Optional<Scope> scope = RequestScope.current();
-    return order(pipeline ->
+  /// Removes an acknowledgement, and returns whether there was one.
+  public boolean unacknowledge(Optional<Scope> scope, Fingerprint id, String by)
+      throws InterruptedException {
+    return part.write(pipeline ->
         firing(pipeline, id, scope)
             .map(alert -> pipeline.responders().takenGroups().withdraw(alert, by))
             .orElseGet(() -> CompletableFuture.completedFuture(false)));
@@ -165,11 +168,6 @@ public final class PipelineAckService implements AckService {
   /// Acknowledges the alerts of the call or message that a reply names.
   public Replies.Result reply(Set<IntegrationId> places, String replyKey, String comment)
       throws InterruptedException {
-    return order(_ -> part.replies().acknowledge(places, replyKey, comment));
-  }
-
-  private <T> T order(Function<AlertPipeline, CompletionStage<T>> order)
-      throws InterruptedException {
-    return LoopCalls.await(part.loop(), () -> order.apply(part.pipeline()));
+    return part.write(_ -> part.replies().acknowledge(places, replyKey, comment));
   }
 }

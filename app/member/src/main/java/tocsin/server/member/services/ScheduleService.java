@@ -1,40 +1,89 @@
-package tocsin.server.api.tocsin;
+package tocsin.server.member.services;
 
 import com.google.common.collect.Streams;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Optional;
 import tocsin.labels.Quoting;
+import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
+import tocsin.oncall.Calendars;
 import tocsin.oncall.OverrideEffect;
-import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Roster;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
-import tocsin.server.http.RequestScope;
+import tocsin.oncall.ScheduleProblem;
+import tocsin.pipeline.Handoffs;
+import tocsin.server.member.Member;
+import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.environment.LoopCalls;
 import tocsin.server.responses.ShiftChangesResponse;
 
-/// Adds overrides for the API and the console, in the scope of the request. Methods block, and
-/// throw IllegalArgumentException for the user if the request is invalid.
-public record OverrideService(Rosters rosters, EventLoop loop, Supplier<ReceiverGraph> reach) {
-  /// Adds an override to one schedule.
+/// The schedules of a scope, and their overrides. Methods throw IllegalArgumentException for the
+/// user if a request is invalid.
+public final class ScheduleService {
+  private final PipelinePart part;
+  private final EventLoop loop;
+  private final Rosters rosters;
+  private final Calendars calendars;
+
+  ScheduleService(Member member) {
+    this.part = member.pipeline();
+    this.loop = part.loop();
+    this.rosters = part.onCallHost().rosters();
+    this.calendars = member.onCall().calendars();
+  }
+
+  public Instant now() {
+    return loop.now();
+  }
+
+  /// Whether no team has a schedule.
+  public boolean isEmpty() {
+    return rosters.isEmpty();
+  }
+
+  public List<Roster> list(Optional<Scope> scope) {
+    return rosters.all().stream().filter(each -> each.schedule().isVisibleTo(scope)).toList();
+  }
+
+  public Optional<Roster> get(Optional<Scope> scope, String name) {
+    return rosters.get(name).filter(each -> each.schedule().isVisibleTo(scope));
+  }
+
+  /// What is wrong with the calendar of a schedule.
+  public List<ScheduleProblem> calendarProblems(Roster roster) throws InterruptedException {
+    return LoopCalls.read(loop, () -> calendars.problems(roster));
+  }
+
+  /// What a handoff of a schedule would list.
+  public List<Handoffs.OpenGroup> open(Optional<Scope> scope, String schedule)
+      throws InterruptedException {
+    return part.read(pipeline -> new Handoffs(pipeline, loop::now).open(schedule, scope));
+  }
+
+  /// Ends an override of a schedule that [#get] has returned, and returns whether it existed.
+  public boolean delete(Schedule schedule, String id) throws InterruptedException {
+    return LoopCalls.await(loop, () -> rosters.delete(schedule, id));
+  }
+
+  /// Adds an override to a schedule that [#get] has returned.
   public ShiftChangesResponse add(Schedule schedule, Rosters.Request request)
       throws InterruptedException {
     return changes(schedule, LoopCalls.await(loop, () -> rosters.add(schedule, request)));
   }
 
   /// The schedules in which a person has a place.
-  public List<Schedule> schedulesOf(String person) {
+  public List<Schedule> schedulesOf(Optional<Scope> scope, String person) {
     List<Schedule> found =
-        rosters.all().stream()
+        list(scope).stream()
             .filter(each ->
                 each.schedule()
                     .find(person)
                     .filter(known -> each.participants().contains(known.name()))
                     .isPresent())
             .map(Roster::schedule)
-            .filter(each -> each.isVisibleTo(RequestScope.current()))
             .toList();
     if (found.isEmpty()) {
       throw new IllegalArgumentException(Quoting.quote(person) + " is in no schedule");
@@ -48,9 +97,11 @@ public record OverrideService(Rosters rosters, EventLoop loop, Supplier<Receiver
   }
 
   /// Adds an override to every schedule of the person whom it removes.
-  public List<ShiftChangesResponse> away(Rosters.Request request) throws InterruptedException {
+  public List<ShiftChangesResponse> away(Optional<Scope> scope, Rosters.Request request)
+      throws InterruptedException {
     List<Schedule> schedules =
         schedulesOf(
+            scope,
             request
                 .remove()
                 .orElseThrow(
@@ -68,7 +119,7 @@ public record OverrideService(Rosters rosters, EventLoop loop, Supplier<Receiver
             .flatMap(roster ->
                 roster.overrides().stream()
                     .filter(each -> each.id().equals(id))
-                    .map(made -> OverrideEffect.of(roster, made, reach.get())))
+                    .map(made -> OverrideEffect.of(roster, made, part.reach())))
             .findFirst()
             .orElse(new OverrideEffect(List.of(), List.of("a reload has removed the schedule")));
     return new ShiftChangesResponse(

@@ -1,4 +1,4 @@
-package tocsin.server.api.scopes;
+package tocsin.server.member.services;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,30 +6,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
-import tocsin.server.api.alertmanager.AlertFilter;
-import tocsin.server.api.alertmanager.Alerting;
-import tocsin.server.api.alertmanager.Alerting.AlertView;
-import tocsin.server.api.alertmanager.Alerting.GroupView;
-import tocsin.server.api.alertmanager.Alerting.ReceiverView;
-import tocsin.server.api.alertmanager.Alerting.Status;
-import tocsin.server.member.services.BatchedList;
-import tocsin.server.member.services.VisibleRouting;
+import tocsin.notify.Receiver;
+import tocsin.pipeline.AlertStatus;
+import tocsin.pipeline.AlertView;
+import tocsin.pipeline.GroupView;
 
 /// The alerts and groups of one scope, without what they would reveal of other teams.
 final class VisibleAlerts {
   /// Stands for another team's receiver, which gets these alerts only if that team's routes are not
   /// confined.
-  private static final ReceiverView HIDDEN =
-      new ReceiverView("<hidden>", Labels.of("name", "<hidden>"));
+  private static final Receiver HIDDEN = new Receiver("<hidden>", List.of());
 
-  private final Alerting all;
+  private final AlertListings all;
   private final Scope scope;
   private final VisibleRouting routing;
-  private @Nullable Set<String> fingerprints;
+  private @Nullable Set<Fingerprint> fingerprints;
 
-  VisibleAlerts(Alerting all, Scope scope, VisibleRouting routing) {
+  VisibleAlerts(AlertListings all, Scope scope, VisibleRouting routing) {
     this.all = all;
     this.scope = scope;
     this.routing = routing;
@@ -48,10 +44,14 @@ final class VisibleAlerts {
         // Route labels are rendered from all of a group's alerts.
         batch.add(
             new GroupView(
+                group.key(),
+                group.routeId(),
                 group.labels(),
-                shown(group.receiver()),
                 routing.monitors(group.receiver()) ? group.routeLabels() : Labels.EMPTY,
-                views(group.alerts())));
+                shown(group.receiver()),
+                views(group.alerts()),
+                group.nextFlush(),
+                group.version()));
       }
       return batch;
     };
@@ -96,23 +96,21 @@ final class VisibleAlerts {
   }
 
   /// An alert that something outside the scope inhibits is still `suppressed`.
-  private Status status(Status status) throws InterruptedException {
+  private AlertStatus status(AlertStatus status) throws InterruptedException {
     if (status.inhibitedBy().isEmpty() && status.mutedBy().isEmpty()) {
       return status;
     }
-    return new Status(
+    return new AlertStatus(
         status.state(),
+        status.silencedBy(),
         status.inhibitedBy().stream().filter(fingerprints()::contains).toList(),
-        status.mutedBy().stream().filter(name -> !routing.isForeignInterval(name)).toList(),
-        status.silencedBy());
+        status.mutedBy().stream().filter(name -> !routing.isForeignInterval(name)).toList());
   }
 
-  private Set<String> fingerprints() throws InterruptedException {
+  private Set<Fingerprint> fingerprints() throws InterruptedException {
     if (fingerprints == null) {
       fingerprints =
-          unredacted()
-              .map(view -> view.alert().fingerprint().toString())
-              .collect(Collectors.toSet());
+          unredacted().map(view -> view.alert().fingerprint()).collect(Collectors.toSet());
     }
     return fingerprints;
   }

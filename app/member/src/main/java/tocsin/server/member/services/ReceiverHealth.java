@@ -1,4 +1,4 @@
-package tocsin.server.api.tocsin;
+package tocsin.server.member.services;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -47,10 +47,13 @@ public final class ReceiverHealth {
   }
 
   /// All integrations, in configuration order.
-  public static List<Line> of(OutboxService outbox) throws InterruptedException {
-    Instant now = outbox.now();
+  static List<Line> of(
+      List<Receiver> receivers,
+      List<Outbox.Entry> entries,
+      List<Destination> destinations,
+      Instant now) {
     Map<IntegrationId, Backlog> backlogs = new HashMap<>();
-    for (Outbox.Entry entry : outbox.outboxEntries()) {
+    for (Outbox.Entry entry : entries) {
       Backlog backlog = backlogs.computeIfAbsent(IntegrationId.of(entry.key()), _ -> new Backlog());
       Duration age = Duration.between(entry.outboxEntry().since(), now);
       backlog.oldest = age.compareTo(backlog.oldest) > 0 ? age : backlog.oldest;
@@ -61,9 +64,9 @@ public final class ReceiverHealth {
       }
     }
     Map<IntegrationId, Destination> known = new HashMap<>();
-    outbox.destinations().forEach(each -> known.put(each.place(), each));
+    destinations.forEach(each -> known.put(each.place(), each));
     var lines = new ArrayList<Line>();
-    for (Receiver receiver : outbox.receivers()) {
+    for (Receiver receiver : receivers) {
       for (Integration each : receiver.integrations()) {
         var place = new IntegrationId(receiver.name(), each.name(), each.index());
         lines.add(

@@ -1,15 +1,13 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import tocsin.loop.LoopThread;
-import tocsin.server.member.services.BatchedReader;
 
 class BatchedReaderTest {
   private final LoopThread loop = new LoopThread("test", 100);
@@ -20,15 +18,14 @@ class BatchedReaderTest {
     loop.close();
   }
 
-  private BatchedReader<Integer, Integer, String> even(List<List<Integer>> questions) {
+  private BatchedReader<Integer, String> even(List<List<Integer>> questions) {
     return new BatchedReader<>(
         loop,
         questions,
         part -> {
           asked.add(part);
-          return part.stream().filter(each -> each % 2 == 0).toList();
-        },
-        String::valueOf);
+          return part.stream().filter(each -> each % 2 == 0).map(String::valueOf).toList();
+        });
   }
 
   @Test
@@ -51,13 +48,12 @@ class BatchedReaderTest {
   @Test
   void aRejectionByTheLoopReachesTheReader() {
     var parts =
-        new BatchedReader<Integer, Integer, Integer>(
+        new BatchedReader<Integer, Integer>(
             loop,
             List.of(List.of(1)),
             _ -> {
               throw new IllegalStateException("full");
-            },
-            Function.identity());
+            });
     assertThatThrownBy(parts::next).hasMessageContaining("full");
   }
 }

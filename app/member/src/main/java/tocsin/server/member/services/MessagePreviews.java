@@ -1,4 +1,4 @@
-package tocsin.server.adapters;
+package tocsin.server.member.services;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
 import tocsin.notify.SendRequest;
 import tocsin.outbox.IntegrationId;
-import tocsin.server.api.tocsin.OutboxService.Previewed;
+import tocsin.server.member.services.PreviewService.Previewed;
 
 /// Renders a receiver's messages as its first notification of some alerts.
 final class MessagePreviews {

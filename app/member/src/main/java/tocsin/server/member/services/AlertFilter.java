@@ -1,10 +1,10 @@
-package tocsin.server.api.alertmanager;
+package tocsin.server.member.services;
 
 import java.util.List;
 import java.util.function.Predicate;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.server.api.alertmanager.Alerting.ReceiverView;
+import tocsin.notify.Receiver;
 
 /// Selects alerts. As in Alertmanager, an alert that is muted for several reasons is included only
 /// if all of them are selected.
@@ -15,7 +15,7 @@ import tocsin.server.api.alertmanager.Alerting.ReceiverView;
 public record AlertFilter(
     Predicate<Labels> labels,
     List<Matcher> matchers,
-    Predicate<ReceiverView> receivers,
+    Predicate<Receiver> receivers,
     boolean active,
     boolean silenced,
     boolean inhibited,
