@@ -117,8 +117,8 @@ public record LoadedRuleSource(
 
   @Override
   public Optional<String> opaqueStorage(RuleGroupSpec group, RuleSpec rule) {
-    return Optional.of(queries.storageOf(group))
-        .filter(_ -> !PlainRules.isPlain(config.settings().storages(), group, rule));
+    boolean isPlain = PlainRules.isPlain(config.settings().storages(), group, rule);
+    return isPlain ? Optional.empty() : Optional.of(queries.storageOf(group));
   }
 
   @Override

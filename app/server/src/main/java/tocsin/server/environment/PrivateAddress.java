@@ -70,7 +70,7 @@ final class PrivateAddress {
   private static Optional<Local> firstListed(List<Local> usable, boolean orPublic) {
     return Stream.concat(
             usable.stream().filter(each -> each.address().isSiteLocalAddress()),
-            usable.stream().filter(_ -> orPublic))
+            orPublic ? usable.stream() : Stream.<Local>empty())
         .filter(PrivateAddress::isIpv4)
         .findFirst();
   }

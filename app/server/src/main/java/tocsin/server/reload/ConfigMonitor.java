@@ -61,9 +61,9 @@ public final class ConfigMonitor implements Detector {
     WebSecurity.Status web = security.status();
     save(web);
     var found = new ArrayList<Problem>();
-    invalid
-        .check(now, reloader.errors().or(web::errors).filter(_ -> options.alertsOnInvalidFiles()))
-        .ifPresent(found::add);
+    Optional<String> alerted =
+        options.alertsOnInvalidFiles() ? reloader.errors().or(web::errors) : Optional.empty();
+    invalid.check(now, alerted).ifPresent(found::add);
     web.errors()
         .ifPresent(errors ->
             found.add(

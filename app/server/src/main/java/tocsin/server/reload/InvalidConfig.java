@@ -22,15 +22,16 @@ final class InvalidConfig {
     if (errors.isEmpty()) {
       lastValid = Optional.of(now);
     }
-    return errors
-        .filter(_ -> lastValid.filter(now.minus(PENDING)::isBefore).isEmpty())
-        .map(text ->
-            new Problem(
-                ProblemKind.CONFIG_INVALID,
-                Labels.EMPTY,
-                Problem.State.FIRING,
-                "Tocsin runs with its last valid configuration",
-                "Changes will not apply until the files are corrected. "
-                    + LoadRecorder.errors(text, Set.of())));
+    if (lastValid.isPresent() && lastValid.get().isAfter(now.minus(PENDING))) {
+      return Optional.empty();
+    }
+    return errors.map(text ->
+        new Problem(
+            ProblemKind.CONFIG_INVALID,
+            Labels.EMPTY,
+            Problem.State.FIRING,
+            "Tocsin runs with its last valid configuration",
+            "Changes will not apply until the files are corrected. "
+                + LoadRecorder.errors(text, Set.of())));
   }
 }

@@ -110,12 +110,14 @@ final class Quarantine {
       Path file, List<String> variables, ExpressionSyntax syntax) {
     var problems = new Problems();
     try (var _ = RequestMemory.uncharged()) {
-      return lastValid
-          .read(absoluteName(file))
-          .map(text ->
-              RuleVariables.of(variables)
-                  .readRules(file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems))
-          .filter(_ -> problems.isEmpty());
+      Optional<List<RuleGroupSpec>> groups =
+          lastValid
+              .read(absoluteName(file))
+              .map(text ->
+                  RuleVariables.of(variables)
+                      .readRules(
+                          file.toString(), text, syntax, RuleFile.Unknown.REFUSED, problems));
+      return problems.isEmpty() ? groups : Optional.empty();
     }
   }
 

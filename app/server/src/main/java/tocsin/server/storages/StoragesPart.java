@@ -358,7 +358,7 @@ public final class StoragesPart {
     return new Side(
         sink -> new Served(expressions, sink, templates),
         Optional.empty(),
-        Optional.of(target).filter(_ -> !query.language().readsLogs()));
+        query.language().readsLogs() ? Optional.empty() : Optional.of(target));
   }
 
   private Forwarding.Target target(Source.Query query, boolean multiTenant) throws StartException {

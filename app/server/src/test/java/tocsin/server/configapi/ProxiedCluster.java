@@ -139,7 +139,9 @@ final class ProxiedCluster implements AutoCloseable {
     if (api) {
       flags.add("--web.enable-config-api");
     }
-    mesh.stream().filter(_ -> mesh.size() > 1).forEach(peer -> flags.add("--cluster.peer=" + peer));
+    if (mesh.size() > 1) {
+      mesh.forEach(peer -> flags.add("--cluster.peer=" + peer));
+    }
     running.put(member, launcher.start(flags));
   }
 
@@ -211,19 +213,21 @@ final class ProxiedCluster implements AutoCloseable {
                   HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()));
       exchange
           .getRequestHeaders()
-          .forEach((name, values) ->
-              values.stream()
-                  .filter(_ -> isForwarded(name))
-                  .forEach(value -> request.header(name, value)));
+          .forEach((name, values) -> {
+            if (isForwarded(name)) {
+              values.forEach(value -> request.header(name, value));
+            }
+          });
       HttpResponse<byte[]> response =
           http.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
       response
           .headers()
           .map()
-          .forEach((name, values) ->
-              values.stream()
-                  .filter(_ -> isForwarded(name))
-                  .forEach(value -> exchange.getResponseHeaders().add(name, value)));
+          .forEach((name, values) -> {
+            if (isForwarded(name)) {
+              values.forEach(value -> exchange.getResponseHeaders().add(name, value));
+            }
+          });
       exchange.sendResponseHeaders(
           response.statusCode(), response.body().length == 0 ? -1 : response.body().length);
       exchange.getResponseBody().write(response.body());

@@ -57,11 +57,12 @@ final class MutingScene {
   /// Random routes and inhibitions. The time interval `later` begins during the run.
   static MutingScene random(long seed) {
     var random = new SplittableRandom(seed);
-    List<String> rules =
-        RULES.stream()
-            .filter(_ -> random.nextInt(4) > 0)
-            .map(rule -> rule + ", equal: [site]}")
-            .toList();
+    var rules = new ArrayList<String>();
+    for (String rule : RULES) {
+      if (random.nextInt(4) > 0) {
+        rules.add(rule + ", equal: [site]}");
+      }
+    }
     String yaml =
         """
         route: {receiver: chat, group_by: %s, routes: %s}

@@ -16,7 +16,9 @@ class InvalidConfigTest {
             alert
                 .check(
                     Instant.ofEpochSecond(second),
-                    Optional.of("a.yml:1: wrong").filter(_ -> second >= from && second < to))
+                    second >= from && second < to
+                        ? Optional.of("a.yml:1: wrong")
+                        : Optional.empty())
                 .isPresent());
   }
 

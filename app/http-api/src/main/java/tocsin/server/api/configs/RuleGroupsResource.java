@@ -61,16 +61,16 @@ public final class RuleGroupsResource {
     var namespaces = new LinkedHashMap<String, List<Object>>();
     configs
         .groups(Requests.tenant(configs, headers))
-        .forEach((key, history) ->
-            history
-                .content()
-                .filter(_ -> wanted.test(key.namespace()))
-                .ifPresent(content -> {
-                  RequestMemory.charge(LISTED_CHARACTER_BYTES * content.text().length());
-                  namespaces
-                      .computeIfAbsent(key.namespace(), _ -> new ArrayList<>())
-                      .add(GroupYaml.tree(content.text()));
-                }));
+        .forEach((key, history) -> {
+          Optional<Content> stored = history.content();
+          if (stored.isPresent() && wanted.test(key.namespace())) {
+            Content content = stored.get();
+            RequestMemory.charge(LISTED_CHARACTER_BYTES * content.text().length());
+            namespaces
+                .computeIfAbsent(key.namespace(), _ -> new ArrayList<>())
+                .add(GroupYaml.tree(content.text()));
+          }
+        });
     return Requests.yaml(YamlPrinter.print(namespaces));
   }
 

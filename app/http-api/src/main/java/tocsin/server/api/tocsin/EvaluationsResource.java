@@ -96,7 +96,7 @@ public final class EvaluationsResource {
   }
 
   private static EvaluationsResponse.Evaluation evaluation(EvaluationView view) {
-    Optional<EvaluationView> ran = Optional.of(view).filter(_ -> view.skipped().isEmpty());
+    Optional<EvaluationView> ran = view.skipped().isEmpty() ? Optional.of(view) : Optional.empty();
     return new EvaluationsResponse.Evaluation(
         view.due(),
         view.started(),

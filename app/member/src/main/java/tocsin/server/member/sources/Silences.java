@@ -51,11 +51,11 @@ final class Silences {
       }
     });
     // Then series whose exporter has replaced the source's label have stopped too.
-    if (statuses.values().stream().noneMatch(status -> status.state() == State.SENDING)) {
+    if (!statuses.containsKey(Labels.EMPTY)
+        && statuses.values().stream().noneMatch(status -> status.state() == State.SENDING)) {
       next.stream()
           .flatMap(silence -> silence.lastSample().stream())
           .max(Comparator.naturalOrder())
-          .filter(_ -> !statuses.containsKey(Labels.EMPTY))
           .ifPresent(last -> next.add(new Silence(Labels.EMPTY, Optional.of(last), false)));
     }
     current = List.copyOf(next);

@@ -66,7 +66,9 @@ record GroupRow(
         headingOf(group, names, query),
         group.alerts().size(),
         suppressed ? first.state().word() : first.severity().style(),
-        first.labels().find("severity").filter(_ -> !suppressed).orElse(first.state().word()),
+        suppressed
+            ? first.state().word()
+            : first.labels().find("severity").orElse(first.state().word()),
         AlertRow.chips(group.labels().without(Set.of(Labels.ALERT_NAME)), query),
         summary.substring(0, Math.min(MAX_EXCERPT, summary.length())),
         respondersOf(group.alerts()),

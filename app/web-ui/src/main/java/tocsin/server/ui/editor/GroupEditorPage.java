@@ -249,12 +249,13 @@ public final class GroupEditorPage {
     DocumentKey key = keyOf(draft);
     // A stored version that is not in force notifies nobody.
     List<RuleGroupSpec> stored =
-        configs
-            .history(key)
-            .content()
-            .filter(_ -> configs.rejection(key).isEmpty())
-            .map(content -> configs.compile(key, content).groups())
-            .orElse(List.of());
+        configs.rejection(key).isPresent()
+            ? List.of()
+            : configs
+                .history(key)
+                .content()
+                .map(content -> configs.compile(key, content).groups())
+                .orElse(List.of());
     Instant now = clock.get();
     var range =
         new ReplayRange(

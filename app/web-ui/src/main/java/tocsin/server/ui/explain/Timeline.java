@@ -49,7 +49,7 @@ final class Timeline {
               Ago.of(event.at(), now),
               line.title(),
               style(event.kind()),
-              line.alert().filter(_ -> namesAlerts).map(Fingerprint::toString).orElse(""),
+              namesAlerts ? line.alert().map(Fingerprint::toString).orElse("") : "",
               line,
               aside(line, namesAlerts)));
       previousDay = day;

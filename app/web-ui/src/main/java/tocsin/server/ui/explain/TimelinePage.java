@@ -78,6 +78,6 @@ public final class TimelinePage {
     return new Step(
         Ago.of(row.at(), now),
         row,
-        Optional.of(Ago.of(row.lastAt(), now)).filter(_ -> row.count() > 1));
+        row.count() > 1 ? Optional.of(Ago.of(row.lastAt(), now)) : Optional.empty());
   }
 }

@@ -3,6 +3,7 @@ package tocsin.server.ui.silences;
 import static org.assertj.core.api.Assertions.assertThat;
 import static tocsin.testkit.Seeded.forAll;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -28,7 +29,13 @@ class SilencePlanTest {
             .limit(30)
             .distinct()
             .toList();
-    return new Selection(all, all.stream().filter(_ -> random.nextBoolean()).toList());
+    var selected = new ArrayList<Labels>();
+    for (Labels alert : all) {
+      if (random.nextBoolean()) {
+        selected.add(alert);
+      }
+    }
+    return new Selection(all, selected);
   }
 
   @Test
