@@ -53,11 +53,8 @@ public record OnCallPart(
                       new ScheduleNotices(
                           mesh.replication(), loop, rosters, calendars::problems, notices);
                   var handoffs = new Handoffs(pipeline.pipeline(), loop::now);
-                  schedules.onHandoff((schedule, person) -> {
-                    if (mesh.peersRouteDirectAlerts()) {
-                      handoffs.tell(schedule, person, notices);
-                    }
-                  });
+                  schedules.onHandoff(
+                      (schedule, person) -> handoffs.tell(schedule, person, notices));
                   return new OnCallPart(loop, heartbeats, calendars, schedules);
                 })
             .join();

@@ -41,12 +41,13 @@ import tocsin.storage.replication.SampleReplication;
 public final class MeshPart {
   private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
   private static final String OWN_HOSTS = "own-hosts";
-  private static final String SCOPES = "scopes";
+
   private static final String TENANT_GROUPS = "tenant-groups";
-  private static final String DIRECT_ALERTS = "direct-alerts";
+
   private static final String EVENT_RECORDS = "event-records";
-  private static final String GROUP_KEYS = "paused-and-source-tenants";
-  private static final String LABEL_VARIABLES = "label-variables";
+
+  /// Every member has these, but one of 0.8.0 still asks its peers for them.
+  private static final Set<String> FOR_0_8_0 = Set.of("scopes", "direct-alerts");
 
   /// The capability of members that report how their files differ from what they run.
   public static final String FILE_DIFFERENCES = "file-differences";
@@ -79,7 +80,7 @@ public final class MeshPart {
   private final PeersLacking withoutOwnHosts;
   private final PeersLacking withoutTenantGroups;
   private final PeersLacking withoutSourceDefaults;
-  private final PeersLacking withoutDirectAlerts;
+
   private final PeersLacking withoutEventRecords;
   private volatile boolean settled;
   private volatile Duration waitedForPeers = Duration.ZERO;
@@ -102,7 +103,7 @@ public final class MeshPart {
     withoutOwnHosts = lacking(OWN_HOSTS);
     withoutTenantGroups = lacking(TENANT_GROUPS);
     withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
-    withoutDirectAlerts = lacking(DIRECT_ALERTS);
+
     withoutEventRecords = lacking(EVENT_RECORDS);
     settled = !expectsPeers();
   }
@@ -127,14 +128,11 @@ public final class MeshPart {
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
                 OWN_HOSTS,
-                DIRECT_ALERTS,
                 EVENT_RECORDS,
                 FILE_DIFFERENCES,
                 FAULT_REPORTS,
-                TRACE_CONTEXT,
-                SCOPES,
-                GROUP_KEYS,
-                LABEL_VARIABLES));
+                TRACE_CONTEXT));
+    capabilities.addAll(FOR_0_8_0);
     if (!settings.shadowMode()) {
       capabilities.add(Alertmanagers.RELAY_CAPABILITY);
     }
@@ -237,7 +235,7 @@ public final class MeshPart {
         mesh.view().maps().stream()
             .filter(map -> map.name().equals(HistorySchema.MAP.name()))
             .flatMap(map -> map.peers().stream())
-            .filter(peer -> links.supports(peer.name(), SCOPES))
+            .filter(peer -> connection.isConnected(peer.name()))
             .toList();
     return peers.stream().filter(MeshView.Peer::inSync).count()
         >= Math.min(peers.size(), ENOUGH_PEERS);
@@ -272,11 +270,6 @@ public final class MeshPart {
   /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
   public boolean peersHaveSourceDefaults() {
     return withoutSourceDefaults.among(peerNames()).isEmpty();
-  }
-
-  /// Whether every live peer sends a page by hand, and a handoff's list, to the receiver it names.
-  public boolean peersRouteDirectAlerts() {
-    return withoutDirectAlerts.among(peerNames()).isEmpty();
   }
 
   /// Whether every live peer has the map `events`.

@@ -16,12 +16,12 @@ import tocsin.server.member.alerts.PipelinePart;
 
 /// Pages a receiver by hand, and lists who has answered.
 public final class PageService {
-  private final Member member;
+  private final String externalUrl;
   private final PipelinePart part;
   private final ReceiverService receivers;
 
   PageService(Member member, ReceiverService receivers) {
-    this.member = member;
+    this.externalUrl = member.settings().externalUrl();
     this.part = member.pipeline();
     this.receivers = receivers;
   }
@@ -76,14 +76,9 @@ public final class PageService {
                       ", ", (meant.isEmpty() ? known : meant).stream().limit(20).toList())));
     }
     String receiver = meant.getFirst();
-    if (!member.mesh().peersRouteDirectAlerts()) {
-      throw new IllegalArgumentException(
-          "a member runs a version before 0.8.0, which would page the wrong receiver");
-    }
+
     String link =
-        about
-            .map(alert -> member.settings().externalUrl() + "/respond?alert=" + alert.fingerprint())
-            .orElse("");
+        about.map(alert -> externalUrl + "/respond?alert=" + alert.fingerprint()).orElse("");
     var request = new PagesByHand.Request(receiver, by, note, about, link, scope);
     return part.write(pipeline -> pipeline.pages().send(request))
         .orElseThrow(
