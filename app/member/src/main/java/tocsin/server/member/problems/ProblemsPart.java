@@ -195,16 +195,18 @@ public final class ProblemsPart {
               "This member is still joining the cluster",
               "If that lasts, check --cluster.peer."));
     }
+    long versions =
+        with.rules().members().stream()
+            .map(each -> List.of(each.rulesHash(), each.routingHash()))
+            .distinct()
+            .count();
+    if (versions <= 1) {
+      return Optional.empty();
+    }
     return Optional.of(
-            Problem.quiet(
-                ProblemKind.CONFIG_MISMATCH,
-                "Cluster degraded: members have different configurations",
-                "Give all members the same files, and reload them."))
-        .filter(_ ->
-            with.rules().members().stream()
-                    .map(each -> List.of(each.rulesHash(), each.routingHash()))
-                    .distinct()
-                    .count()
-                > 1);
+        Problem.quiet(
+            ProblemKind.CONFIG_MISMATCH,
+            "Cluster degraded: members have different configurations",
+            "Give all members the same files, and reload them."));
   }
 }
