@@ -12,7 +12,7 @@ public final class ReplicaLabels {
   /// An `instance` that is the scraper's own host, then the name of a replica, and the rest.
   private static final Pattern LOOPBACK =
       Pattern.compile(
-          "((?:\\w+://)?(?:localhost|127(?:\\.\\d+){3}|0\\.0\\.0\\.0|\\[::1?])|(?=[:@]))(@[^:/]+)?([:/].*|)");
+          "((?:\\w+://)?(?:localhost|127(?:\\.\\d+){3}|0\\.0\\.0\\.0|\\[::1?])|(?=(?:@[^:/]+)?:\\d+$))(@[^:/]+)?([:/].*|)");
 
   private ReplicaLabels() {}
 
