@@ -6,7 +6,7 @@ import tocsin.notify.plan.MuteAction;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 
-/// The settings for an alert that was notified, and then muted: Alertmanager's `mute_action`, and
+/// The settings for an alert that was notified, and then muted: `mute_action`, and
 /// `send_resolved_when_muted`, which can also be set for many integrations at once.
 ///
 /// @param global the value of the latter in `global`

@@ -1,7 +1,7 @@
 package tocsin.notify.plan;
 
 /// What an integration with `send_resolved` gets for a notified alert that has been muted since.
-/// These are the values of Alertmanager's `mute_action`.
+/// These are the values of `mute_action`.
 public enum MuteAction {
   /// Nothing, unless it has an incident to close.
   IGNORE,

@@ -114,7 +114,7 @@ final class SlackDeliveryTest {
     assertThat(slack.await(EDIT, "[RESOLVED] Disk on a, b").toString())
         .doesNotContain("elsewhere", "unseen");
     assertThat(slack.received(EDIT)).hasSize(1);
-    assertThat(slack.received(POST)).hasSize(1);
+    assertThat(slack.received(POST)).as("one for each group").hasSize(2);
   }
 
   @Test

@@ -88,10 +88,13 @@ final class OnCallCommandsTest {
     String show = "on-call --at=2090-01-03T00:00:00+01:00";
     String before = run(show);
     assertThat(before).containsPattern("database (ana|ben) 2090-01-09T09:00:00Z (ana|ben)");
-    String id =
+    String created =
         run(
             "on-call override database --add=ana --start=2090-01-01T00:00:00Z"
                 + " --end=31d -c Trip");
+    String id = created.lines().findFirst().orElseThrow();
+    assertThat(created).contains("database: ben and ana instead of ben from 2090-01-01T00:00:00Z");
+    assertThat(run("on-call away zoe --end=1w")).contains("\"zoe\" is in no schedule");
     assertThat(run("on-call overrides database"))
         .contains(id + " ana 2090-01-01T00:00:00Z 2090-02-01T00:00:00Z editor Trip");
     assertThat(run("on-call shifts database --since=2090-01-01T00:00:00Z"))

@@ -106,9 +106,10 @@ final class ReleasedLastValidTest {
           copy, Files.readString(copy).replace(fixture.directory().toString(), folder.toString()));
     }
     // The patterns now match only new files, so the copy must also supply what they matched.
-    for (String name :
-        List.of("alertmanager.yml", "tocsin.yml", "web.yml", "new.tmpl", "new.rules")) {
+    for (String name : List.of("alertmanager.yml", "tocsin.yml", "new.tmpl", "new.rules")) {
       Files.writeString(folder.resolve(name), "{{ invalid");
     }
+    // A mistake that could be a first login would let only senders in.
+    Files.writeString(folder.resolve("web.yml"), "http_server_config: {http2: invalid}");
   }
 }
