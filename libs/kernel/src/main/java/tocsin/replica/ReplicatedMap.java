@@ -9,8 +9,8 @@ import java.util.function.BiPredicate;
 
 /// A map that all members share. Its methods and watchers run on the loop that opened it.
 ///
-/// A write is visible locally at once, or once it is durable if [MapSchema#isRefusedWithoutDisk].
-/// Its timestamp exceeds all seen for the key, so a slow clock cannot lose it.
+/// A write is visible locally at once, or once it is durable if the schema asks for that. Its
+/// timestamp exceeds all seen for the key, so a slow clock cannot lose it.
 ///
 /// @param <K> the key
 /// @param <V> the value, immutable

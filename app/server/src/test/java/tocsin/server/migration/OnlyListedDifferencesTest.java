@@ -57,7 +57,7 @@ final class OnlyListedDifferencesTest {
   @Tag("soak")
   @RepeatedTest(15)
   void freshSeedsHaveNoOtherDifference() throws Throwable {
-    compare(new SplittableRandom().nextInt(Integer.MAX_VALUE));
+    compare(System.nanoTime() & Integer.MAX_VALUE);
   }
 
   private JsonNode compare(long seed) throws Throwable {
