@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import tocsin.labels.Labels;
 import tocsin.labels.LabelsBuilder;
 import tocsin.promql.ast.Expr;
+import tocsin.promql.ast.ValueType;
 import tocsin.promql.eval.QueryException;
 import tocsin.reason.Reason;
 import tocsin.rules.RuleSpec;
@@ -25,6 +26,7 @@ import tocsin.server.explain.RuleSource.Value;
 /// @param routing empty if the routing tree is unknown
 public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, LogicCheck logic) {
   private static final int MAX_ROUTED = 10_000;
+  private static final Set<ValueType> RESULTS = Set.of(ValueType.VECTOR, ValueType.SCALAR);
 
   /// @param rules all that are checked; the metrics that they record need not exist yet
   public RuleChecker(CheckTarget target, Optional<AlertRouting> routing, List<RuleSpec> rules) {
@@ -37,6 +39,14 @@ public record RuleChecker(CheckTarget target, Optional<AlertRouting> routing, Lo
     var findings = new ArrayList<RuleMistake>();
     boolean opaque = target instanceof OpaqueTarget;
     Optional<Expr> expr = opaque ? Optional.empty() : Expressions.parse(rule.expression());
+    if (expr.filter(each -> !RESULTS.contains(each.type())).isPresent()) {
+      return List.of(
+          RuleMistake.error(
+              new Cause(
+                  Reason.RULE_FAILED,
+                  "every evaluation fails, because the result is no instant vector or scalar."
+                      + " A range such as [5m] needs a function, such as rate")));
+    }
     try {
       var _ = data.evaluate(rule.expression());
       expr.map(check::check).ifPresent(findings::addAll);

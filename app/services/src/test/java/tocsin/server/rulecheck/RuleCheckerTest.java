@@ -230,4 +230,10 @@ final class RuleCheckerTest implements CheckTarget {
     assertThat(check("job:new > 1", Map.of("severity", "paeg", "host", "b"), ""))
         .startsWith("error no-integrations");
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"used[5m]", "(used > 1)[5m:]", "'text'"})
+  void aResultThatNoRuleCanHaveIsAnError(String expression) {
+    assertThat(check(expression, "")).startsWith("error").contains("every evaluation fails");
+  }
 }
