@@ -8,8 +8,13 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
+import java.time.format.TextStyle;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import tocsin.duration.DurationText;
 
 /// Parses a time as people type it.
@@ -48,11 +53,25 @@ public final class TimeInput {
       return LocalDate.parse(text).atStartOfDay(now.getZone()).toInstant();
     }
     if (text.matches("\\d{4}-.*")) {
-      String iso = text.replaceFirst("^(.{10}) ", "$1T").replace(" UTC", "Z");
+      String iso = text.replaceFirst("^(.{10}) ", "$1T");
+      if (iso.contains(" ")) {
+        return Instant.from(withZoneName(now.getZone()).parse(iso));
+      }
       return iso.matches(".*T[\\d:.]+")
           ? LocalDateTime.parse(iso).atZone(now.getZone()).toInstant()
           : OffsetDateTime.parse(iso).toInstant();
     }
-    return now.toInstant().minus(DurationText.parse(text.replaceFirst("^-| ago$", "")));
+    return now.toInstant().minus(DurationText.parse(text.replaceFirst("^-| ago$| \\(ago\\)$", "")));
+  }
+
+  /// As the console shows a time: with `UTC`, `CET` or `GMT+9`. A name that several zones share,
+  /// such as `BST`, means the user's own.
+  private static DateTimeFormatter withZoneName(ZoneId own) {
+    return new DateTimeFormatterBuilder()
+        .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+        .appendLiteral(' ')
+        .appendPattern("[O][")
+        .appendZoneText(TextStyle.SHORT, Set.of(own))
+        .toFormatter(Locale.UK);
   }
 }

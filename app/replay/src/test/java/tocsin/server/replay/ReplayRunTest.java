@@ -264,9 +264,23 @@ class ReplayRunTest {
   @Test
   void typedTimesAreReadInTheGivenZone() {
     ZoneId zone = Night.parse("22:00-06:00", "EST").zone();
-    assertThat(List.of("20:10", "2026-01-03 20:10", "2026-01-04T01:10:00Z", "22h50m", "1767489000"))
+    assertThat(
+            List.of(
+                "20:10",
+                "2026-01-03 20:10",
+                "2026-01-04T01:10:00Z",
+                "22h50m",
+                "1767489000",
+                "22h50m (ago)",
+                "2026-01-04 01:10:00 UTC",
+                "2026-01-04 01:10:00 GMT",
+                "2026-01-04 02:10:00 CET",
+                "2026-01-04 06:40:00 GMT+5:30",
+                "2026-01-03 20:10:00 GMT-5"))
         .map(text -> TimeInput.parse(text, DAY, zone))
         .containsOnly(Instant.parse("2026-01-04T01:10:00Z"));
+    assertThat(TimeInput.parse("2026-07-04 02:10:00 BST", DAY, ZoneId.of("Europe/London")))
+        .isEqualTo("2026-07-04T01:10:00Z");
     assertThatThrownBy(() -> TimeInput.parse("25:00", DAY, zone))
         .hasMessageContaining("got \"25:00\"");
   }
