@@ -54,6 +54,8 @@ async function tapWithoutScrolling(name) {
   await page.touchscreen.tap(x + width / 2, y + height / 2);
 }
 
+const warnsBeforeLeaving = () => page.evaluate("!dispatchEvent(new Event('beforeunload', { cancelable: true }))");
+
 async function violations() {
   if (!(await page.evaluate("'axe' in window"))) await page.evaluate(axe.source);
   const result = await page.evaluate("axe.run({ resultTypes: ['violations'], preload: false }).then((all) => all.violations)");
@@ -226,6 +228,20 @@ scenario("live updates keep the scroll position and the selection, and report a 
   await page.locator("#offline").waitFor({ state: "hidden" });
   assert.ok(await group("Alert9").isChecked());
   assert.ok(Math.abs((await group("Alert9").boundingBox()).y - before.y) < 2);
+});
+
+scenario("the acknowledgement form keeps its alert when a refresh removes the row", async () => {
+  await open("?filter=Fresh");
+  await page.getByLabel("Ack the group Fresh", { exact: true }).click();
+  await page.fill("#comment", "still mine");
+  await page.route("**/?filter=Fresh", (route) => route.continue({ url: `${url}?filter=DiskFull` }), { times: 1 });
+  await page.evaluate("dispatchEvent(new Event('online'))");
+  await see(".name", "DiskFull");
+  await submit("Acknowledge");
+  await see("#notice", "Acknowledged Fresh");
+  await group("Fresh").check();
+  await submit("Unacknowledge");
+  assert.deepEqual(await api("api/tocsin/v1/acks"), []);
 });
 
 scenario("a proxy's redirect or login page shows as an expired login", async () => {
@@ -424,6 +440,7 @@ scenario("a draft survives a lost connection and a request that fails", async ()
   await page.context().setOffline(true);
   await press("Save");
   await see(".unsent", "Nothing was sent");
+  assert.ok(await warnsBeforeLeaving());
   await page.context().setOffline(false);
   await page.locator("#offline").waitFor({ state: "hidden" });
   await page.route("**/notebooks/*-*", (route) => route.fulfill({ status: 502, body: "Bad gateway" }), { times: 1 });
@@ -435,6 +452,25 @@ scenario("a draft survives a lost connection and a request that fails", async ()
   await see("#notice", "Saved the notebook Kept draft");
   await press("Delete…");
   await submit("Delete");
+  await page.close();
+});
+
+scenario("the rule editor graphs the text as it is, and keeps what was typed after a check", async () => {
+  const yaml = (value) => `name: draft\nrules:\n  - record: draft\n    expr: label_replace(vector(1), "from", "${value}", "", "")\n`;
+  const member = await startMember({ "alertmanager.yml": { route: { receiver: "a" }, receivers: [{ name: "a" }] } }, ["--web.enable-config-api", "--cluster.listen-address="]);
+  page = await login("nobody", { httpCredentials: undefined });
+  await page.goto(`${member.url}rule-groups/edit?namespace=shop`);
+  await page.fill("#text", yaml("first"));
+  await submit("Graph");
+  await see("#result .legend", "first");
+
+  await page.fill("#text", yaml("second"));
+  await page.route("**/rule-groups/edit", (route) => route.fulfill({ status: 502, body: "Bad gateway" }), { times: 1 });
+  await submit("Save");
+  // Without its cache, a browser sends the earlier form again only when asked to.
+  await page.goBack().catch(() => eventually(() => page.reload()));
+  await eventually(async () => assert.equal(await page.inputValue("#text"), yaml("second")));
+  assert.ok(await warnsBeforeLeaving());
   await page.close();
 });
 

@@ -246,6 +246,27 @@ final class ScopedAccessTest {
   }
 
   @Test
+  void aLinkShowsTheSameWhicheverTeamIsPicked() throws Throwable {
+    String alert = a.fire("LinkedA", "'x':'1'");
+    User picked = member.user("root", picking("beta"));
+    String team = picking(NAME)[1].split("=", 2)[1];
+
+    eventually(() -> assertThat(picked.get("/?scope=" + team)).contains("LinkedA"));
+    assertThat(picked.get("/query?scope=" + team)).contains("name=\"scope\" value=\"" + team);
+    assertThat(picked.get("/rule-groups/edit?tenant=" + NAME))
+        .contains("data-scope=\"" + team);
+    assertThat(picked.get("/alerts/" + alert + "?scope=all")).contains("LinkedA");
+    assertThat(picked.send("GET", "/alerts/" + alert).headers().firstValue("Location"))
+        .contains("../scope?alert=" + alert);
+    assertThat(picked.send("GET", "/scope?alert=" + alert).headers().allValues("Set-Cookie"))
+        .anyMatch(cookie -> cookie.startsWith("tocsin_team=all;"));
+
+    assertThat(b.get("/?scope=" + team)).doesNotContain("LinkedA");
+    assertThat(b.get("/?scope=all")).doesNotContain("LinkedA");
+    assertThat(b.send("GET", "/alerts/" + alert + "?scope=all").statusCode()).isEqualTo(404);
+  }
+
+  @Test
   void theConsoleOpensOnTheUsersOwnTeamAndOffersOnlyWhatTheyMayDo() throws Throwable {
     a.fire("OwnA", "'x':'1'");
     String own = b.fire("OwnB", "'x':'1'");

@@ -17,6 +17,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Labels;
@@ -215,5 +217,98 @@ class FormsTest {
     fire("Second", "major", 25);
     assertThat(site.get("/?view=table").body().split("id=\"items\"")[1])
         .containsSubsequence("First", "Second", "Third", "Fourth", "Fifth");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"90m", "90min", "1.5h", "1h+30m"})
+  void aDurationCountsFromNowOnceASilenceHasStarted(String duration) {
+    post(
+        SILENCE + "/edit",
+        "filter=a%3Db&createdBy=ana&comment=first&starts="
+            + NOW.minusSeconds(3_000)
+            + "&duration="
+            + duration);
+
+    assertThat(site.member.silences())
+        .filteredOn(each -> each.endsAt().isAfter(NOW))
+        .extracting(each -> Duration.between(NOW, each.endsAt()))
+        .containsExactly(Duration.ofMinutes(90));
+  }
+
+  @Test
+  void expiringLeavesASilenceThatAColleagueHasJustExtended() throws Exception {
+    String seen = field(site.get("/silences").body(), "version");
+    post(SILENCE + "/extend", "by=4h");
+
+    String page = site.follow(post(SILENCE + "/expire", seen));
+    assertThat(page).contains("Nothing was changed, because somebody has just edited");
+    assertThat(length()).isEqualTo(Duration.ofMinutes(330));
+    assertThat(site.follow(post(SILENCE + "/expire", field(page, "version"))))
+        .contains("Expired the silence");
+  }
+
+  @Test
+  void expiringAReplacedSilenceLeadsToItsReplacement() throws Exception {
+    String seen = field(site.get(SILENCE).body(), "version");
+    post(SILENCE + "/edit", "filter=a%3Dc&createdBy=ben&comment=replacement&duration=1h");
+
+    assertThat(site.follow(post(SILENCE + "/expire", seen)))
+        .contains("Nothing was changed", "replacement", VirtualMember.SECOND_ID)
+        .doesNotContain("Expired the silence");
+  }
+
+  @Test
+  void deletingARecurringSilenceNamesWhatChangedAndWhatStillMutes() throws Exception {
+    String form =
+        "name=nights&createdBy=ana&filter=job%3Dbatch&schedule=weekdays%3A+%5Bmonday%3Asunday%5D%0Atimes%3A+%5B%7Bstart_time%3A+%2700%3A00%27%2C+end_time%3A+%2723%3A00%27%7D%5D&comment=";
+    assertThat(post("/recurring-silences", form + "one").statusCode()).isEqualTo(303);
+    String seen = field(site.get("/recurring-silences").body(), "version");
+    post("/recurring-silences", form + "two&replace=true");
+
+    String page = site.follow(post("/recurring-silences/nights/delete", seen));
+    assertThat(page).contains("has just edited the recurring silence nights: comment.");
+
+    String window =
+        site.member.silences().stream()
+            .filter(each -> each.comment().contains("two") && each.endsAt().isAfter(NOW))
+            .findFirst()
+            .orElseThrow()
+            .id();
+    post("/silences/" + window + "/extend", "by=1h");
+    assertThat(site.follow(post("/recurring-silences/nights/delete", field(page, "version"))))
+        .contains("Deleted the recurring silence nights.", "An edited window still mutes job=");
+  }
+
+  @Test
+  void unacknowledgingLeavesAnAcknowledgementThatThePageDidNotShow() throws Exception {
+    String alert = "/alerts/" + fire("DiskFull", "critical", 1).fingerprint();
+    String seen = field(site.get("/").body(), "seen");
+    post(alert + "/acknowledgement", "createdBy=ben&comment=mine+now");
+
+    String page = site.follow(post(alert + "/acknowledgement/end", seen));
+    assertThat(page).contains("Nothing was changed", "DiskFull stays acknowledged by ben");
+    assertThat(site.follow(post(alert + "/acknowledgement/end", field(page, "seen"))))
+        .contains("Removed the acknowledgement of DiskFull.");
+  }
+
+  @Test
+  void acknowledgingNamesTheColleagueWhoWasFaster() throws Exception {
+    Alert alert = fire("DiskFull", "critical", 1);
+    String group = field(site.get("/?ack=false").body(), "selectedGroup");
+    post("/alerts/" + alert.fingerprint() + "/acknowledgement", "createdBy=ben");
+
+    assertThat(
+            site.follow(
+                post("/alerts/selected/acknowledgement?ack=false", group + "&createdBy=ana")))
+        .contains("DiskFull stays acknowledged by ben");
+  }
+
+  @Test
+  void aCommentOnAnAlertThatHasEndedStaysInTheForm() {
+    var refused =
+        post("/alerts/0123456789abcdef/acknowledgement", "createdBy=ana&comment=restarted");
+
+    assertThat(refused.statusCode()).isEqualTo(404);
+    assertThat(refused.body()).contains("No selected alert is firing", "value=\"restarted\"");
   }
 }

@@ -113,12 +113,16 @@ public record AckResult(List<Acknowledged> added, List<Acknowledged> kept) {
                 + " until "
                 + Phrases.time(added.getFirst().by().until())
                 + ".";
-    return done
-        + kept.stream()
-            .map(each -> "\n" + holder(each))
-            .distinct()
-            .limit(MAX_NAMED)
-            .collect(Collectors.joining());
+    return done + holders(kept);
+  }
+
+  /// A new line for each of the first few.
+  static String holders(List<Acknowledged> held) {
+    return held.stream()
+        .map(each -> "\n" + holder(each))
+        .distinct()
+        .limit(MAX_NAMED)
+        .collect(Collectors.joining());
   }
 
   /// Who has an alert, until when and with what comment.

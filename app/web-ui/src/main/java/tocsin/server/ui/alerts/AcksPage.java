@@ -1,5 +1,6 @@
 package tocsin.server.ui.alerts;
 
+import com.google.common.primitives.Longs;
 import jakarta.ws.rs.Consumes;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import tocsin.labels.Fingerprint;
@@ -25,6 +27,7 @@ import tocsin.server.http.Scoped;
 import tocsin.server.http.Scoping;
 import tocsin.server.member.services.AckService;
 import tocsin.server.member.services.AckService.AckRequest;
+import tocsin.server.member.services.AckService.Acknowledged;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.Rendering;
@@ -35,6 +38,7 @@ import tocsin.server.ui.page.Rendering;
 @Scoped(Scoping.CONFINED)
 public final class AcksPage {
   private static final String SELECTED = "selected";
+  private static final String NOT_FIRING = "No selected alert is firing.";
   private static final int MAX_ALERTS = 20_000;
 
   private final AckService acks;
@@ -69,11 +73,13 @@ public final class AcksPage {
     try {
       Optional<Scope> scope = RequestScope.current();
       AckRequest requested = requested(form);
-      List<Fingerprint> all = selected(target, form, uri);
+      // A group that a colleague has just acknowledged is no longer in a view of the others.
+      AlertQuery view = AlertQuery.of(Fields.of(uri)).with("ack", "");
+      List<Fingerprint> all = selected(target, form, view);
       Set<Fingerprint> ofGroups =
           target.equals(SELECTED)
               ? finder
-                  .find(AlertQuery.of(Fields.of(uri)))
+                  .find(view)
                   .inSelectedGroups(form)
                   .map(each -> each.alert().fingerprint())
                   .collect(Collectors.toSet())
@@ -84,25 +90,31 @@ public final class AcksPage {
           AckResult.taking(acks, scope, taken.getOrDefault(true, List.of()), requested)
               .and(AckResult.of(acks, scope, taken.getOrDefault(false, List.of()), requested));
       return result.isEmpty()
-          ? notFiring(uri, headers)
+          ? render.answer(404, draft(NOT_FIRING, target, form, uri), uri, headers)
           : Notice.done(uri, back(target, uri), result.sentence());
     } catch (IllegalArgumentException e) {
-      var draft =
-          new Draft(
-              String.valueOf(e.getMessage()),
-              form.all("selectedAlert"),
-              body.getOrDefault("selectedGroup", List.of()),
-              form.author(),
-              form.get("comment"),
-              form.get("duration"),
-              back(target, uri));
       return render.answer(
-          422, Rendering.Page.still("acknowledge", "Acknowledge", "Alerts", draft), uri, headers);
+          422, draft(String.valueOf(e.getMessage()), target, form, uri), uri, headers);
     } finally {
       finder.snapshots().invalidate();
     }
   }
 
+  private static Rendering.Page draft(String problem, String target, Fields form, UriInfo uri) {
+    var draft =
+        new Draft(
+            problem,
+            form.all("selectedAlert"),
+            form.all("selectedGroup"),
+            form.author(),
+            form.get("comment"),
+            form.get("duration"),
+            back(target, uri));
+    return Rendering.Page.still("acknowledge", "Acknowledge", "Alerts", draft);
+  }
+
+  /// The field `seen` is the time of the newest acknowledgement that the page knew. A later one
+  /// stays, because the user has not seen who made it.
   @POST
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @Path("end")
@@ -116,26 +128,38 @@ public final class AcksPage {
     String author = form.author().isEmpty() ? "anonymous" : form.author();
     Optional<Scope> scope = RequestScope.current();
     try {
-      List<Fingerprint> alerts = selected(target, form, uri);
+      List<Fingerprint> alerts = selected(target, form, AlertQuery.of(Fields.of(uri)));
       if (alerts.isEmpty()) {
-        return notFiring(uri, headers);
+        return render.error(404, "Alerts", "Nothing was changed", NOT_FIRING, uri, headers);
       }
-      List<Labels> ended =
+      long seen = Objects.requireNonNullElse(Longs.tryParse(form.get("seen")), Long.MAX_VALUE);
+      List<Acknowledged> held =
           alerts.stream()
               .map(AckResult.byAlert(acks, scope)::get)
               .filter(Objects::nonNull)
+              .toList();
+      Predicate<Acknowledged> wasSeen = each -> each.by().at().toEpochMilli() <= seen;
+      List<Labels> ended =
+          held.stream()
+              .filter(wasSeen)
               .map(each -> each.alert().labels())
               .gather(
                   Gatherers.mapConcurrent(
                       AckResult.CONCURRENCY, alert -> end(alert, author, scope)))
               .flatMap(Optional::stream)
               .toList();
+      String done;
+      if (held.isEmpty()) {
+        done = "Nothing was changed, because no selected alert is acknowledged.";
+      } else if (ended.isEmpty()) {
+        done = "Nothing was changed, because the acknowledgement has changed.";
+      } else {
+        done = "Removed the acknowledgement of " + AckResult.names(ended) + ".";
+      }
       return Notice.done(
           uri,
           back(target, uri),
-          ended.isEmpty()
-              ? "Nothing was changed, because no selected alert is acknowledged."
-              : "Removed the acknowledgement of " + AckResult.names(ended) + ".");
+          done + AckResult.holders(held.stream().filter(wasSeen.negate()).toList()));
     } catch (IllegalArgumentException e) {
       return render.error(
           422, "Alerts", "Too many alerts", String.valueOf(e.getMessage()), uri, headers);
@@ -167,12 +191,12 @@ public final class AcksPage {
         form.author(), form.get("comment"), AckResult.duration(form.get("duration")));
   }
 
-  private List<Fingerprint> selected(String target, Fields form, UriInfo uri)
+  private List<Fingerprint> selected(String target, Fields form, AlertQuery view)
       throws InterruptedException {
     if (!target.equals(SELECTED)) {
       return Snapshot.parseFingerprint(target).stream().toList();
     }
-    List<ListedAlert> alerts = finder.find(AlertQuery.of(Fields.of(uri))).selected(form);
+    List<ListedAlert> alerts = finder.find(view).selected(form);
     if (alerts.size() > MAX_ALERTS) {
       throw new IllegalArgumentException(
           "Select at most %d alerts at a time, or silence them.".formatted(MAX_ALERTS));
@@ -182,10 +206,5 @@ public final class AcksPage {
 
   private static String back(String target, UriInfo uri) {
     return target.equals(SELECTED) ? AlertQuery.of(Fields.of(uri)).href() : "alerts/" + target;
-  }
-
-  private Response notFiring(UriInfo uri, HttpHeaders headers) {
-    return render.error(
-        404, "Alerts", "Nothing was changed", "No selected alert is firing.", uri, headers);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tocsin.labels.Labels;
+import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.server.ui.alerts.Snapshot.NotificationGroup;
 import tocsin.server.ui.page.Fields;
@@ -57,6 +58,29 @@ public final class AlertListing {
   /// The matchers that select exactly this view; empty if matchers alone cannot.
   public List<Matcher> equivalentMatchers() {
     return query.hasOtherFilters() || !search.phrases().isEmpty() ? List.of() : search.matchers();
+  }
+
+  boolean comparesWithPattern() {
+    return search.matchers().stream()
+        .filter(matcher -> matcher.type() == MatchType.EQUAL)
+        .anyMatch(matcher -> matcher.value().contains("|") || matcher.value().contains("*"));
+  }
+
+  /// The labels of the selected groups, such as two hosts, if they stand for the selection: the
+  /// user has chosen what to group by, each group has those labels, and only matchers narrow the
+  /// view. Otherwise empty.
+  public List<Labels> selectedGroups(Fields form) {
+    Set<String> ids = Set.copyOf(form.all("selectedGroup"));
+    List<Labels> labels =
+        groups().stream().filter(each -> ids.contains(each.id())).map(AlertGroup::labels).toList();
+    int groupedBy = query.list("group").size();
+    boolean standForSelection =
+        groupedBy > 0
+            && !query.hasOtherFilters()
+            && search.phrases().isEmpty()
+            && labels.stream().allMatch(each -> each.size() == groupedBy)
+            && inSelectedGroups(form).count() == selected(form).size();
+    return standForSelection ? labels : List.of();
   }
 
   /// The alerts that a bulk form selects, directly or through their group.

@@ -20,6 +20,7 @@ import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
+import tocsin.server.ui.page.TeamPicker;
 
 /// `/alerts/{fingerprint}`: one alert, with its rule's graph and the explanation of its
 /// notifications.
@@ -41,6 +42,7 @@ public final class AlertPage {
       Ago updated,
       Ago ends,
       boolean acknowledged,
+      long seen,
       boolean isEvent,
       String silenceHref,
       List<ReceiverLink> receivers,
@@ -59,6 +61,12 @@ public final class AlertPage {
     Snapshot snapshot = snapshots.latest();
     ListedAlert listed = snapshot.find(fingerprint).orElse(null);
     if (listed == null) {
+      if (!Rendering.isLive(headers)
+          && !uri.getQueryParameters().containsKey(TeamPicker.PARAMETER)
+          && !RequestScope.current().equals(TeamPicker.viewable())
+          && snapshots.latest(TeamPicker.viewable()).find(fingerprint).isPresent()) {
+        return Rendering.redirect(uri, "scope?alert=" + fingerprint);
+      }
       return render.answer(
           404,
           Page.still(
@@ -76,6 +84,7 @@ public final class AlertPage {
             Ago.of(alert.updatedAt(), snapshot.at()),
             Ago.of(alert.endsAt(), snapshot.at()),
             listed.ack().isPresent(),
+            ListedAlert.newestAck(List.of(listed)),
             EventLabels.isEvent(alert.labels()),
             Link.to("silences/new").with("filter", AlertQuery.text(alert.labels())).toString(),
             listed.view().receivers().stream()

@@ -42,8 +42,11 @@ public final class AlertsPage {
   }
 
   /// @param events counts the alerts of event senders, if the list has any
+  /// @param meantAsPattern whether a matcher looks like a regular expression, but has `=`
   record Model(
       String problem,
+      long seen,
+      boolean meantAsPattern,
       String summary,
       boolean nothing,
       boolean noneMatch,
@@ -101,6 +104,8 @@ public final class AlertsPage {
     int events = (int) alerts.stream().filter(each -> EventLabels.isEvent(each.labels())).count();
     return new Model(
         listing.error(),
+        ListedAlert.newestAck(alerts),
+        listing.comparesWithPattern(),
         firing + " firing of " + Phrases.count(alerts.size(), "alert"),
         snapshot.alerts().isEmpty(),
         alerts.isEmpty(),

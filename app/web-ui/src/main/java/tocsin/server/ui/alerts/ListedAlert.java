@@ -65,4 +65,13 @@ public record ListedAlert(
       return alerts.stream().allMatch(each -> each.labels().get(name).equals(value));
     });
   }
+
+  /// When the newest acknowledgement of some alerts was made, in milliseconds; 0 without one.
+  static long newestAck(List<ListedAlert> alerts) {
+    return alerts.stream()
+        .flatMap(each -> each.ack().stream())
+        .mapToLong(ack -> ack.at().toEpochMilli())
+        .max()
+        .orElse(0);
+  }
 }

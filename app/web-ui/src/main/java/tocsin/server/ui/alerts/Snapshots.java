@@ -47,7 +47,7 @@ public final class Snapshots {
     return latest(RequestScope.current());
   }
 
-  private Snapshot latest(Optional<Scope> scope) throws InterruptedException {
+  Snapshot latest(Optional<Scope> scope) throws InterruptedException {
     return slots.of(scope).latest(scope);
   }
 

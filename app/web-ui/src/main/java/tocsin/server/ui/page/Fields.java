@@ -1,12 +1,19 @@
 package tocsin.server.ui.page;
 
+import jakarta.ws.rs.core.MultivaluedHashMap;
 import jakarta.ws.rs.core.MultivaluedMap;
 import jakarta.ws.rs.core.UriInfo;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import tocsin.server.http.Caller;
 
 /// The fields of a form or query string. A missing field reads as empty.
 public record Fields(MultivaluedMap<String, String> values) {
+  /// @param values null for a POST without a body
+  public Fields(@Nullable MultivaluedMap<String, String> values) {
+    this.values = values == null ? new MultivaluedHashMap<>() : values;
+  }
+
   public static Fields of(UriInfo uri) {
     return new Fields(uri.getQueryParameters());
   }

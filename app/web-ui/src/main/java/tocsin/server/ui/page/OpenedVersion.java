@@ -6,6 +6,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,7 +19,18 @@ public record OpenedVersion(Map<String, String> values) {
   /// What another user did while the form was open.
   ///
   /// @param author empty if unknown
-  public record Conflict(String author, List<Change> changes) {}
+  public record Conflict(String author, List<Change> changes) {
+    /// The notice of a button that did not act on a thing, such as `the silence of a="b"`.
+    public String refusal(String thing) {
+      return "Nothing was changed, because %s has just edited %s: %s. Check it, and try again."
+          .formatted(
+              author.isEmpty() ? "somebody" : author,
+              thing,
+              changes.stream()
+                  .map(each -> each.name().toLowerCase(Locale.ROOT))
+                  .collect(Collectors.joining(", ")));
+    }
+  }
 
   public record Change(String name, String before, String after) {}
 

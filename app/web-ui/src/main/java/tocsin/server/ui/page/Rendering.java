@@ -156,11 +156,17 @@ public final class Rendering {
   /// What the header shows about scopes.
   ///
   /// @param scope that of the page, as a matcher; empty if it shows everything
+  /// @param choice the same as a value of [TeamPicker#PARAMETER], for links
   /// @param confined whether the user may view only some teams
   /// @param section where the picker returns to
   /// @param picker gives null if there is no choice; a template takes a callable's empty optional
   ///   for a value
-  record Team(String scope, boolean confined, String section, Callable<@Nullable Picker> picker) {}
+  record Team(
+      String scope,
+      Callable<String> choice,
+      boolean confined,
+      String section,
+      Callable<@Nullable Picker> picker) {}
 
   /// The teams to pick from.
   record Picker(List<TeamPicker.Option> options) {}
@@ -295,7 +301,7 @@ public final class Rendering {
         Caller.current(),
         () -> banner.notices(TeamPicker.viewable().isEmpty()),
         () ->
-            Optional.of(picker.options(picker.narrowing(headers.getCookies())))
+            Optional.of(picker.options(picker.narrowing(uri, headers.getCookies())))
                 .filter(options -> !options.isEmpty())
                 .map(Picker::new)
                 .orElse(null),
@@ -337,6 +343,7 @@ public final class Rendering {
         caller.method() == Caller.Method.SESSION,
         new Team(
             RequestScope.current().map(Scope::toString).orElse(""),
+            () -> picker.choiceOf(RequestScope.current()),
             confined,
             page.section(),
             teams),

@@ -1,6 +1,7 @@
 package tocsin.server.ui.page;
 
 import jakarta.ws.rs.Consumes;
+import jakarta.ws.rs.GET;
 import jakarta.ws.rs.POST;
 import jakarta.ws.rs.Path;
 import jakarta.ws.rs.core.Context;
@@ -39,9 +40,28 @@ public final class TeamChoicePage {
     if (!picker.isValid(choice)) {
       return render.error(422, "Alerts", "No such team", "Pick a team from the list.", uri);
     }
-    // Without a path, the cookie applies below the console's root, also behind a proxy.
-    return Response.fromResponse(
-            Rendering.redirect(uri, Navigation.of(form.get("section")).currentPath()))
+    return picking(
+        choice, Rendering.redirect(uri, Navigation.of(form.get("section")).currentPath()));
+  }
+
+  /// Picks all teams on the way to an alert that the picked team does not have, so that its forms
+  /// work too. The address names the choice as well, for a browser that keeps no cookie.
+  @GET
+  public Response widen(@Context UriInfo uri) {
+    String alert = Fields.of(uri).get("alert");
+    return picking(
+        TeamPicker.ALL,
+        Notice.done(
+            uri,
+            Link.to(alert.matches("\\p{XDigit}{16}") ? "alerts/" + alert : "")
+                .with(TeamPicker.PARAMETER, TeamPicker.ALL)
+                .toString(),
+            "The link leads outside the picked team, so all teams are shown now."));
+  }
+
+  /// Without a path, the cookie applies below the console's root, also behind a proxy.
+  private static Response picking(String choice, Response response) {
+    return Response.fromResponse(response)
         .header(
             HttpHeaders.SET_COOKIE,
             "%s=%s; Max-Age=%s; HttpOnly; SameSite=Lax"

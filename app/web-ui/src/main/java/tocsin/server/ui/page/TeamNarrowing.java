@@ -45,7 +45,7 @@ public final class TeamNarrowing implements DynamicFeature {
   private final class Filter implements ContainerRequestFilter {
     @Override
     public void filter(ContainerRequestContext request) {
-      picker.narrowing(request.getCookies()).ifPresent(RequestScope::narrow);
+      picker.narrowing(request.getUriInfo(), request.getCookies()).ifPresent(RequestScope::narrow);
     }
   }
 }

@@ -3,6 +3,7 @@ package tocsin.server.ui.page;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import jakarta.ws.rs.core.Cookie;
+import jakarta.ws.rs.core.UriInfo;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -27,8 +28,12 @@ import tocsin.server.member.configuration.ActiveConfiguration;
 public final class TeamPicker {
   static final String COOKIE = "tocsin_team";
 
+  /// The query parameter with which a link overrides the cookie.
+  public static final String PARAMETER = "scope";
+
+  static final String ALL = "all";
+
   private static final Logger LOG = LoggerFactory.getLogger(TeamPicker.class);
-  private static final String ALL = "all";
   private static final String OWN = "own";
   private static final String TEAM = "team.";
   private static final int MAX_OPTIONS = 1_000;
@@ -72,10 +77,25 @@ public final class TeamPicker {
 
   /// The scope that pages are narrowed to; empty if they are not. Without a choice, someone who can
   /// view more than they can edit sees their own teams.
-  Optional<Scope> narrowing(Map<String, Cookie> cookies) {
-    Cookie cookie = cookies.get(COOKIE);
-    String choice = cookie == null ? OWN : cookie.getValue();
+  Optional<Scope> narrowing(UriInfo uri, Map<String, Cookie> cookies) {
+    String choice =
+        Optional.of(Fields.of(uri).get(PARAMETER))
+            .filter(this::isValid)
+            .or(() -> Optional.ofNullable(cookies.get(COOKIE)).map(Cookie::getValue))
+            .orElse(OWN);
     return choice.equals(ALL) ? Optional.empty() : team(choice).or(TeamPicker::own);
+  }
+
+  /// The choice that shows another user the same scope; empty without teams, or for several.
+  String choiceOf(Optional<Scope> scope) {
+    if (scope.isEmpty()) {
+      return label().isPresent() ? ALL : "";
+    }
+    return scope.get().onlyValue().map(TeamPicker::choiceOf).orElse("");
+  }
+
+  private static String choiceOf(String team) {
+    return TEAM + HexFormat.of().formatHex(team.getBytes(UTF_8));
   }
 
   boolean isValid(String choice) {
@@ -101,7 +121,7 @@ public final class TeamPicker {
   }
 
   /// Where the user may view; empty for everywhere.
-  static Optional<Scope> viewable() {
+  public static Optional<Scope> viewable() {
     return Caller.current().grant(Role.VIEWER).flatMap(Grant::scope);
   }
 
@@ -132,9 +152,7 @@ public final class TeamPicker {
     for (String name : names) {
       options.add(
           new Option(
-              TEAM + HexFormat.of().formatHex(name.getBytes(UTF_8)),
-              name,
-              narrowing.flatMap(Scope::onlyValue).equals(Optional.of(name))));
+              choiceOf(name), name, narrowing.flatMap(Scope::onlyValue).equals(Optional.of(name))));
     }
     return options;
   }

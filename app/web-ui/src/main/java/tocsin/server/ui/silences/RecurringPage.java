@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import tocsin.config.ScheduleSyntax;
 import tocsin.server.http.Caller;
 import tocsin.server.http.RequestScope;
@@ -31,6 +32,7 @@ import tocsin.server.ui.page.Ago;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Notice;
 import tocsin.server.ui.page.OpenedVersion;
+import tocsin.server.ui.page.Phrases;
 import tocsin.server.ui.page.Rendering;
 import tocsin.server.ui.page.Rendering.Page;
 import tocsin.silence.RecurringEntry;
@@ -67,6 +69,7 @@ public final class RecurringPage {
       Optional<WindowFields> window,
       String schedule,
       List<Occurrence> upcoming,
+      OpenedVersion version,
       boolean editable) {}
 
   /// @param schedule YAML that replaces `window` unless it is blank
@@ -209,14 +212,36 @@ public final class RecurringPage {
   }
 
   @POST
+  @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @Path("{name}/delete")
-  public Response delete(@PathParam("name") String name, @Context UriInfo uri)
+  public Response delete(
+      @PathParam("name") String name, MultivaluedMap<String, String> body, @Context UriInfo uri)
       throws InterruptedException {
-    return service
-        .delete(RequestScope.current(), name, Caller.current().name())
-        .map(rejection ->
-            render.error(rejection.status(), SECTION, "Not deleted", rejection.reason(), uri))
-        .orElseGet(() -> changed(uri, "Deleted the recurring silence " + name + "."));
+    String thing = "the recurring silence " + name;
+    Optional<RecurringSilence> present = find(name);
+    Optional<OpenedVersion.Conflict> conflict =
+        OpenedVersion.of(new Fields(body)).conflictWith(version(present), "");
+    if (present.isPresent() && conflict.isPresent()) {
+      return changed(uri, conflict.get().refusal(thing));
+    }
+    Rejection rejection =
+        service.delete(RequestScope.current(), name, Caller.current().name()).orElse(null);
+    return rejection == null
+        ? changed(uri, "Deleted " + thing + "." + independentWindows(name))
+        : render.error(rejection.status(), SECTION, "Not deleted", rejection.reason(), uri);
+  }
+
+  /// A line for each silence that outlives its recurring silence, because somebody has edited it.
+  private String independentWindows(String name) throws InterruptedException {
+    return silenceService.list(RequestScope.current()).stream()
+        .filter(each -> name.equals(each.annotations().get(RecurringEntry.NAME_ANNOTATION)))
+        .filter(each ->
+            !each.isExpired()
+                && !RecurringEntry.isOccurrence(each.id(), each.endsAt(), each.annotations()))
+        .map(each ->
+            "\nAn edited window still mutes %s until %s. To end it, expire its silence."
+                .formatted(AlertQuery.text(each.matchers()), Phrases.time(each.endsAt())))
+        .collect(Collectors.joining());
   }
 
   private Optional<RecurringSilence> find(String name) throws InterruptedException {
@@ -270,6 +295,7 @@ public final class RecurringPage {
             1,
             end ->
                 !end.isAfter(entry.scheduledUntil()) && isSkipped(silence.name(), end, silences)),
+        version(Optional.of(silence)),
         entry.status() == RecurringEntry.Status.API);
   }
 

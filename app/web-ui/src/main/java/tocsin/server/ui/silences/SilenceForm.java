@@ -118,8 +118,9 @@ record SilenceForm(
     return time(ends);
   }
 
+  /// For a silence that has already started, a duration counts from now.
   Instant end(Instant now) {
-    return explicitEnd().orElseGet(() -> start().orElse(now).plus(length()));
+    return explicitEnd().orElseGet(() -> start().filter(now::isBefore).orElse(now).plus(length()));
   }
 
   /// Zero if the end is given instead.

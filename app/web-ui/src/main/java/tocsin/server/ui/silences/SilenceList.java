@@ -22,6 +22,7 @@ import tocsin.server.ui.page.Counter;
 import tocsin.server.ui.page.Fields;
 import tocsin.server.ui.page.Link;
 import tocsin.server.ui.page.LinkedText;
+import tocsin.server.ui.page.OpenedVersion;
 import tocsin.server.ui.page.Paging;
 import tocsin.server.ui.page.Paging.Cut;
 import tocsin.server.ui.page.Phrases;
@@ -63,6 +64,7 @@ record SilenceList(
       String affects,
       boolean open,
       boolean readOnly,
+      OpenedVersion version,
       String alertsHref) {
     static Row of(SilenceView silence, Map<String, Integer> muted, Instant now) {
       return new Row(
@@ -81,6 +83,7 @@ record SilenceList(
           Phrases.count(muted.getOrDefault(silence.id(), 0), "alert"),
           !silence.isExpired(),
           isReadOnly(silence),
+          SilenceForm.version(silence),
           Link.to("").with("filter", AlertQuery.text(silence.matchers())).toString());
     }
   }

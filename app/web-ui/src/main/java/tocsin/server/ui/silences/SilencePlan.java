@@ -1,5 +1,6 @@
 package tocsin.server.ui.silences;
 
+import com.google.common.collect.Lists;
 import com.google.re2j.Pattern;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,6 +35,19 @@ public final class SilencePlan {
     var silences = new ArrayList<List<Matcher>>();
     byName(selected.stream())
         .forEach((name, alerts) -> split(alerts, others.getOrDefault(name, List.of()), silences));
+    return silences.size() > MAX_SILENCES ? Optional.empty() : Optional.of(silences);
+  }
+
+  /// The matchers of silences for all alerts of some groups, present and future, that also match
+  /// `filter`. Empty if more than [#MAX_SILENCES] are needed.
+  static Optional<List<List<Matcher>>> coverGroups(List<Labels> groups, List<Matcher> filter) {
+    Set<String> names = new TreeSet<>(groups.getFirst().toMap().keySet());
+    // Alternatives for two labels would also match combinations that were not selected.
+    List<List<Matcher>> silences =
+        Lists.partition(groups.stream().sorted().toList(), names.size() == 1 ? MAX_ALTERNATIVES : 1)
+            .stream()
+            .map(part -> Stream.concat(filter.stream(), matchers(names, part).stream()).toList())
+            .toList();
     return silences.size() > MAX_SILENCES ? Optional.empty() : Optional.of(silences);
   }
 

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import tocsin.config.web.Role;
+import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.server.api.alertmanager.SilenceAuthors;
 import tocsin.server.http.Caller;
@@ -149,7 +150,7 @@ public final class SilencesPage {
     AlertListing listing = finder.find(AlertQuery.of(Fields.of(uri)));
     List<Matcher> matchers = listing.equivalentMatchers();
     return matchers.isEmpty()
-        ? formFor(listing.alerts(), listing, uri, headers)
+        ? formFor(listing.alerts(), List.of(), listing, uri, headers)
         : render.answer(
             formPage(SilenceForm.creating(List.of(matchers)), Optional.empty()), uri, headers);
   }
@@ -163,19 +164,27 @@ public final class SilencesPage {
       MultivaluedMap<String, String> body, @Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
     AlertListing listing = finder.find(AlertQuery.of(Fields.of(uri)));
-    return formFor(listing.selected(new Fields(body)), listing, uri, headers);
+    var form = new Fields(body);
+    return formFor(listing.selected(form), listing.selectedGroups(form), listing, uri, headers);
   }
 
+  /// @param groups empty unless their labels stand for the alerts
   private Response formFor(
-      List<ListedAlert> alerts, AlertListing listing, UriInfo uri, HttpHeaders headers)
+      List<ListedAlert> alerts,
+      List<Labels> groups,
+      AlertListing listing,
+      UriInfo uri,
+      HttpHeaders headers)
       throws InterruptedException {
     if (alerts.isEmpty()) {
       return render.error(404, SECTION, "Nothing to silence", "No selected alert is firing.", uri);
     }
     var plan =
-        SilencePlan.cover(
-            alerts.stream().map(ListedAlert::labels).toList(),
-            listing.snapshot().alerts().stream().map(ListedAlert::labels).toList());
+        groups.isEmpty()
+            ? SilencePlan.cover(
+                alerts.stream().map(ListedAlert::labels).toList(),
+                listing.snapshot().alerts().stream().map(ListedAlert::labels).toList())
+            : SilencePlan.coverGroups(groups, listing.equivalentMatchers());
     if (plan.isEmpty()) {
       return render.error(
           422,
@@ -304,16 +313,47 @@ public final class SilencesPage {
         notice);
   }
 
+  /// Changes nothing if the silence has ended or changed since the page showed it.
   @POST
   @Consumes(MediaType.APPLICATION_FORM_URLENCODED)
   @Path("{id}/expire")
-  public Response expire(@PathParam("id") String id, @Context UriInfo uri)
+  public Response expire(
+      @PathParam("id") String id, MultivaluedMap<String, String> body, @Context UriInfo uri)
       throws InterruptedException {
-    Optional<SilenceView> silence = service.get(RequestScope.current(), id);
-    return silence.isPresent() && editor.expire(id, Caller.current())
-        ? backTo(
-            id, uri, "Expired the silence of " + AlertQuery.text(silence.get().matchers()) + ".")
+    SilenceView silence = service.get(RequestScope.current(), id).orElse(null);
+    if (silence == null) {
+      return notFound(id, uri);
+    }
+    String name = "the silence of " + AlertQuery.text(silence.matchers());
+    if (silence.isExpired()) {
+      return alreadyEnded(silence, name, uri);
+    }
+    Optional<OpenedVersion.Conflict> conflict =
+        OpenedVersion.of(new Fields(body))
+            .conflictWith(SilenceForm.version(silence), lastEditor(silence));
+    if (conflict.isPresent()) {
+      return Notice.done(uri, "silences/" + id, conflict.get().refusal(name));
+    }
+    return editor.expire(id, Caller.current())
+        ? backTo(id, uri, "Expired " + name + ".")
         : notFound(id, uri);
+  }
+
+  /// An edit that replaces a silence writes both at one time, and starts the new one then unless it
+  /// is still pending.
+  private Response alreadyEnded(SilenceView ended, String name, UriInfo uri)
+      throws InterruptedException {
+    String notice =
+        "Nothing was changed, because %s had ended at %s."
+            .formatted(name, Phrases.time(ended.endsAt()));
+    return service.list(RequestScope.current()).stream()
+        .filter(each -> !each.isExpired())
+        .filter(each -> List.of(each.startsAt(), each.updatedAt()).contains(ended.updatedAt()))
+        .findFirst()
+        .map(next ->
+            Notice.done(
+                uri, "silences/" + next.id(), notice + " This one was saved then, and stays."))
+        .orElseGet(() -> Notice.done(uri, "silences/" + ended.id(), notice));
   }
 
   private Response save(

@@ -5,7 +5,7 @@ import { page } from "./live.js";
 
 const filter = one("#filter");
 const parameter = (name) => new URLSearchParams(location.search).getAll(name).join(", ");
-const checkboxes = () => all("[form=bulk]");
+const checkboxes = () => all("[type=checkbox][form=bulk]");
 const isIncomplete = (text) => /"|[=~!]\s*$/.test(text.replace(/"(\\.|[^"\\])*"/g, "quoted"));
 const search = () => change("filter", filter.value.trim(), { typed: true, replace: history.state?.typed });
 
@@ -52,6 +52,17 @@ function acknowledge(row) {
   }, { once: true });
 }
 
+/** The form acts on what was selected when it opened, even if a refresh has removed those rows since. */
+function keepSelectionWhileOpen(dialog) {
+  let kept = [];
+  dialog.addEventListener("beforetoggle", ({ newState }) => {
+    kept = newState === "open" ? checkboxes().filter((box) => box.checked) : [];
+  });
+  one("#bulk").addEventListener("formdata", ({ formData }) => {
+    for (const box of kept) if (!box.isConnected) formData.append(box.name, box.value);
+  });
+}
+
 function pointBulkActionsAtView() {
   const withView = (url) => Object.assign(new URL(url), { search: location.search });
   one("#bulk").action = withView(one("#bulk").action);
@@ -59,6 +70,7 @@ function pointBulkActionsAtView() {
 }
 
 completeMatchers(filter);
+keepSelectionWhileOpen(one("#ack-fields"));
 filter.addEventListener("input", debounce(80, () => {
   if (!isIncomplete(filter.value) && filter.value.trim() !== parameter("filter")) search();
 }));

@@ -13,6 +13,17 @@ export function showFormError(button, text) {
   (button.closest(".actions, .filter") ?? button).after(element("p", { className: "problem unsent", role: "alert" }, text));
 }
 
+/** Asks before a page with unsaved changes is left, unless a form is taking them to the server. */
+export function warnBeforeLeaving(hasChanges, takesChanges) {
+  let sending = false;
+  // The window hears last, so it knows whether the form was stopped.
+  addEventListener("submit", (event) => (sending = takesChanges(event) && !event.defaultPrevented));
+  addEventListener("beforeunload", (event) => {
+    if (!sending && hasChanges()) event.preventDefault();
+    sending = false;
+  });
+}
+
 on("submit", "form[method=post]", (form, event) => {
   if (!form.elements["page-id"] || event.defaultPrevented) return;
   const offline = !navigator.onLine || !one("#offline").hidden;
@@ -45,10 +56,13 @@ function restore(form, fields) {
   form.before(element("p", { className: "panel warning", role: "status" }, "This form got no response, so your draft was kept. You can send it again."));
 }
 
+/** Going back to the response to an earlier form sends that form again. Its response is none to the draft. */
+const responds = "responds" in document.body.dataset && (one("#notice") || performance.getEntriesByType("navigation")[0]?.type === "navigate");
+
 function takeSent() {
   try {
     const sent = JSON.parse(sessionStorage.getItem(KEY));
-    if ("responds" in document.body.dataset || sent?.page === here()) sessionStorage.removeItem(KEY);
+    if (responds || sent?.page === here()) sessionStorage.removeItem(KEY);
     return sent?.page === here() ? sent : null;
   } catch {
     return null;
@@ -57,6 +71,6 @@ function takeSent() {
 
 const sent = takeSent();
 if (sent && one("#notice")) scrollTo(0, sent.top);
-else if (sent && !("responds" in document.body.dataset)) all("form[id]").filter((form) => form.id === sent.form).forEach((form) => restore(form, sent.fields));
+else if (sent && !responds) all("form[id]").filter((form) => form.id === sent.form).forEach((form) => restore(form, sent.fields));
 
 on("click", "#notice button", (button) => button.parentElement.remove());

@@ -1,6 +1,6 @@
 // The notebook editor. The form holds the whole notebook, and the server renders each cell's output.
 import { all, debounce, on, one } from "./dom.js";
-import { restored } from "./forms.js";
+import { restored, warnBeforeLeaving } from "./forms.js";
 import { expressionField, Output, rangeControls } from "./query.js";
 
 const SHARED_FIELDS = ["g0.range_input", "g0.end_input", "storage", "series", "fired"];
@@ -10,7 +10,6 @@ const outputs = new WeakMap();
 const kindOf = (cell) => one("[name=kind]", cell).value;
 const contents = () => JSON.stringify(all("[name=title], [name=kind], [name=content]", form).map((field) => field.value));
 const savedContents = one("#not-saved") || restored.has(form) ? null : contents();
-let submitting = false;
 let waiting = [];
 
 function run(cell) {
@@ -69,10 +68,7 @@ on("keydown", "#options input", (_, event) => {
   event.preventDefault();
   runQueries();
 });
-form.addEventListener("submit", () => (submitting = true));
-addEventListener("beforeunload", (event) => {
-  if (!submitting && contents() !== savedContents) event.preventDefault();
-});
+warnBeforeLeaving(() => contents() !== savedContents, (event) => event.target === form);
 
 if (restored.has(form)) {
   const draft = restored.get(form);

@@ -23,7 +23,11 @@ export class Output {
     this.#container.ariaBusy = true;
     let content;
     try {
-      const response = await request(new URL(path, root), { method: "POST", body: new URLSearchParams(fields), signal });
+      const body = new URLSearchParams(fields);
+      const url = new URL(path, root);
+      // The server picks the team before it reads the body.
+      if (body.get("scope")) url.searchParams.set("scope", body.get("scope"));
+      const response = await request(url, { method: "POST", body, signal });
       if (needsLogin(response)) throw new Error("your login has expired; reload the page to log in");
       if (!response.ok) throw new Error(`status ${response.status}`);
       content = await parse(response);

@@ -7,12 +7,11 @@ import { parseDuration, timePicker } from "./time.js";
 const form = one("#silence");
 const { filter, starts, ends, duration, createdBy, comment } = form.elements;
 const preview = new Region(one("#preview"), () => new URL("silences/preview", root));
-const hasStarted = () => Date.parse(starts.value) < Date.now();
 
 timePicker(starts, applyDuration);
 const end = timePicker(ends, () => setDuration(""));
 
-/** For a silence that has already started, a duration counts from now. */
+/** Previews the end. It stays empty for a duration that only the server reads, such as 1.5h. */
 function applyDuration() {
   const text = duration.value.trim();
   for (const preset of all("#presets button")) preset.ariaPressed = preset.textContent === text;
@@ -31,7 +30,7 @@ on("input", "[name=filter], [name=also]", debounce(250, () => preview.refresh({ 
 
 // Let the server add the duration, so that neither the browser's clock nor the time spent on the form matters.
 form.addEventListener("formdata", ({ formData }) => {
-  if (duration.value.trim() && !hasStarted()) formData.delete("ends");
+  if (duration.value.trim()) formData.delete("ends");
 });
 setDuration(ends.value ? "" : duration.value);
 focusFirstEmpty([filter, createdBy, comment]);

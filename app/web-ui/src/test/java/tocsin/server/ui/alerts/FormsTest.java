@@ -88,4 +88,40 @@ class FormsTest {
     member.reload("outbox: {receivers: {team-x: {escalations: [{receiver: lead, after: 15m}]}}}");
     assertThat(site.get("/?receiver=lead").body()).contains("1 firing of 1 alert");
   }
+
+  private String silenceForm(String view, String selection) throws Exception {
+    return site.post("/silences/selection?" + view, selection, "Sec-Fetch-Site", "same-origin")
+        .body();
+  }
+
+  @Test
+  void selectedHostsBecomeOneSilenceThatKeepsTheFilter() throws Exception {
+    for (String name : List.of("Disk", "Load")) {
+      List.of("a", "b", "c")
+          .forEach(host -> fires("alertname", name, "instance", host, "env", "prod"));
+    }
+    fires("alertname", "Hostless", "env", "prod");
+    String view = "group=instance&filter=env%3Dprod";
+    String hosts =
+        "selectedGroup=%s&selectedGroup=%s"
+            .formatted(
+                Labels.of("instance", "a").fingerprint(), Labels.of("instance", "b").fingerprint());
+
+    assertThat(silenceForm(view, hosts))
+        .contains(">env=&quot;prod&quot;, instance=~&quot;a|b&quot;</textarea>", "4 of 7 alerts")
+        .doesNotContain("name=\"also\"");
+    // The labels alone would mute more than these selections.
+    assertThat(silenceForm(view + "+Disk", hosts)).contains("2 of 7 alerts");
+    assertThat(silenceForm(view + "+dis", hosts)).contains("2 of 7 alerts");
+    assertThat(silenceForm(view, "selectedGroup=" + Labels.EMPTY.fingerprint()))
+        .contains("alertname=&quot;Hostless&quot;", "1 of 7 alerts");
+  }
+
+  @Test
+  void aPatternAfterAnEqualsSignGetsAHint() throws Exception {
+    fires("alertname", "A", "instance", "db-2");
+
+    assertThat(site.get("/?filter=instance%3D%22db-2%7Cdb-3%22").body()).contains("write <code>=~");
+    assertThat(site.get("/?filter=instance%3Ddb-3").body()).doesNotContain("write <code>=~");
+  }
 }
