@@ -330,11 +330,9 @@ final class HttpScenario {
     member.set("group", encode(explanation.at("/routes/0/groupKey").asText()));
     member.await(OWN + "/receivers", "lastSuccess", "lastError", "pausedUntil");
     member.set("entry", member.await(OWN + "/outbox?state=dead", "\"id\"").at("/0/id").asText());
+    member.await(OWN + "/history", "\"place\"");
     member.get(
-        OWN + "/outbox/{entry}",
-        OWN + "/history",
-        OWN + "/history/alerts",
-        OWN + "/template/data?group={group}");
+        OWN + "/outbox/{entry}", OWN + "/history/alerts", OWN + "/template/data?group={group}");
     member.call("POST " + OWN + "/template/render?group={group}", "text/plain", "{{ .Status }}");
     member.call("POST " + OWN + "/outbox/{entry}/retry");
     member.call("POST " + OWN + "/outbox/retry");
