@@ -76,7 +76,8 @@ final class AlertFilter {
         }
       }
     }
-    if (!wanted) {
+    // A step no longer wants a muted alert, but has it as firing until it is told otherwise.
+    if (!wanted && (!open.contains(id) || mutedBy(alert, newest).isEmpty())) {
       return new Eligibility.Excluded();
     }
     return muted

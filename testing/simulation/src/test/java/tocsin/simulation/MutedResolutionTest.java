@@ -67,9 +67,12 @@ final class MutedResolutionTest {
     for (String host : List.of("a", "b")) {
       cluster.crash(host);
       post("Down", 0, host);
+      // A message with only the first resolution would say that the group is resolved.
       assertThat(pass(8))
           .containsExactlyInAnyOrderElementsOf(
-              isOn ? List.of("chat -" + host, "lead -" + host) : List.of());
+              isOn && host.equals("b")
+                  ? List.of("chat -a", "chat -b", "lead -a", "lead -b")
+                  : List.of());
       cluster.startAll();
       assertThat(pass(45)).isEmpty();
     }
