@@ -137,13 +137,13 @@ public final class PipelinePart {
     loop.executeUnbounded(() -> {
       var _ = pipeline.notifications().leave().thenRun(() -> left.complete(null));
     });
-    if (environment.await(left, DRAIN_TIMEOUT)) {
-      mesh.awaitHeard(loop);
-    } else {
+    if (!environment.await(left, DRAIN_TIMEOUT)) {
       LOG.atWarn()
           .addKeyValue("waited", DRAIN_TIMEOUT)
           .log("Shutting down with a notification in flight; it may be sent again");
     }
+    // Also after a timeout: one send in flight must not cost the records of the others.
+    mesh.awaitHeard(loop);
   }
 
   private void recordSilences() {

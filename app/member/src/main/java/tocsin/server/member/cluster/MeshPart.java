@@ -301,12 +301,15 @@ public final class MeshPart {
   public void awaitHeard(EventLoop loop) throws InterruptedException {
     long started = environment.monotonicNanos();
     ClusterView view = cluster(loop);
-    Duration roundTrip =
-        CompletableFuture.supplyAsync(() -> view.longestLag().plus(view.backlog()), loop).join();
+    var roundTrip =
+        CompletableFuture.supplyAsync(() -> view.longestLag().plus(view.backlog()), loop);
+    if (!environment.await(roundTrip, ClusterTiming.DEFAULT.drainTimeout())) {
+      return;
+    }
     Duration limit =
         Collections.min(
             List.of(
-                HEARD_WITHIN.plus(roundTrip.multipliedBy(2)),
+                HEARD_WITHIN.plus(roundTrip.join().multipliedBy(2)),
                 ClusterTiming.DEFAULT.drainTimeout()));
     while (environment.monotonicNanos() - started < limit.toNanos()
         && !CompletableFuture.supplyAsync(() -> mesh.isHeard(loop), loop).join()) {
