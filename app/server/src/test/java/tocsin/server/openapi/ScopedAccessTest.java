@@ -253,8 +253,8 @@ final class ScopedAccessTest {
 
     eventually(() -> assertThat(picked.get("/?scope=" + team)).contains("LinkedA"));
     assertThat(picked.get("/query?scope=" + team)).contains("name=\"scope\" value=\"" + team);
-    assertThat(picked.get("/rule-groups/edit?tenant=" + NAME))
-        .contains("data-scope=\"" + team);
+    assertThat(picked.get("/rule-groups/edit?tenant=" + NAME)).contains("data-scope=\"" + team);
+    eventually(() -> assertThat(picked.get("/?scope=all")).contains("LinkedA"));
     assertThat(picked.get("/alerts/" + alert + "?scope=all")).contains("LinkedA");
     assertThat(picked.send("GET", "/alerts/" + alert).headers().firstValue("Location"))
         .contains("../scope?alert=" + alert);
