@@ -213,11 +213,12 @@ public final class TakenGroups {
     ReceiverGraph reach = escalations.reach();
     String receiver = joined.group().receiver();
     Chain chain = reach.of(receiver, alert.labels(), joined.at());
-    List<Page> hers =
+    List<Page> takersPages =
         chain.pages().stream().filter(page -> reach.isFor(page, joined.by())).toList();
-    return hers.isEmpty() && reach.isFirstStep(receiver)
+    return takersPages.isEmpty() && reach.isFirstStep(receiver)
         ? List.of(receiver)
-        : (hers.isEmpty() ? chain.firstStep() : hers).stream().map(Page::receiver).toList();
+        : (takersPages.isEmpty() ? chain.firstStep() : takersPages)
+            .stream().map(Page::receiver).toList();
   }
 
   private void cover(Alert alert, Joining joined) {

@@ -76,7 +76,7 @@ final class AlertFilter {
         }
       }
     }
-    // A step no longer wants a muted alert, but has it as firing until it is told otherwise.
+    // A step no longer wants a muted alert, but has it as firing until its resolution is sent.
     if (!wanted && (!open.contains(id) || mutedBy(alert, newest).isEmpty())) {
       return new Eligibility.Excluded();
     }

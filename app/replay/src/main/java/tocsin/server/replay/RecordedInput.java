@@ -163,13 +163,15 @@ final class RecordedInput {
                 () -> pipeline.silence(silence.matchers(), loop.now(), silence.endsAt())));
     for (Occurrence each : occurrences) {
       if (each.hasFired()) {
-        Instant expiry =
-            each.endedAt().filter(_ -> each.expired()).orElse(to.plus(ReplayRun.MAX_OVERTIME));
+        Instant latest = to.plus(ReplayRun.MAX_OVERTIME);
+        Instant expiry = each.expired() ? each.endedAt().orElse(latest) : latest;
         at.accept(each.receivedAt(), () -> pipeline.repeat(version(each, expiry, loop.now())));
       }
-      each.endedAt()
-          .filter(_ -> !each.expired())
-          .ifPresent(end -> at.accept(end, () -> pipeline.repeat(version(each, end, loop.now()))));
+      if (!each.expired()) {
+        each.endedAt()
+            .ifPresent(
+                end -> at.accept(end, () -> pipeline.repeat(version(each, end, loop.now()))));
+      }
     }
     EventQuery acknowledgements =
         EventQuery.ALL

@@ -152,10 +152,9 @@ public record FileDigests(
   /// The digest of any YAML text.
   public static String ofText(String text) {
     var problems = new Problems();
-    return YamlReader.read("", text, problems)
-        .filter(_ -> problems.isEmpty() && !text.contains("\n---"))
-        .map(FileDigests::digest)
-        .orElseGet(() -> sha256(text));
+    YamlNode node = YamlReader.read("", text, problems).orElse(null);
+    boolean isWhole = problems.isEmpty() && !text.contains("\n---");
+    return node != null && isWhole ? digest(node) : sha256(text);
   }
 
   /// The digest of a node.

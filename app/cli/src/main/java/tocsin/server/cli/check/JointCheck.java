@@ -70,7 +70,8 @@ final class JointCheck {
     each(FileKind.PROMETHEUS, this::checkPrometheus);
     each(FileKind.WEB, this::checkWeb);
     Optional<ManifestChecker> manifests = ServiceLoader.load(ManifestChecker.class).findFirst();
-    Optional<Path> routing = servers.keySet().stream().findFirst().filter(_ -> servers.size() == 1);
+    Optional<Path> routing =
+        servers.size() == 1 ? servers.keySet().stream().findFirst() : Optional.empty();
     manifests.ifPresent(checker ->
         each(FileKind.MANIFEST, file -> findings.addAll(checker.check(globals, file, routing))));
     checkRules();

@@ -145,9 +145,9 @@ public final class FileSet {
         .filter(file -> Objects.equals(file.getParent(), routing.getParent()))
         .findFirst()
         .or(() ->
-            all.stream()
-                .findFirst()
-                .filter(_ -> all.size() == 1 && of(FileKind.ROUTING).size() == 1));
+            all.size() == 1 && of(FileKind.ROUTING).size() == 1
+                ? Optional.of(all.getFirst())
+                : Optional.empty());
   }
 
   /// The text of a file of any kind but [FileKind#OTHER].
