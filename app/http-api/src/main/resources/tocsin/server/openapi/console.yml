@@ -28,6 +28,10 @@ paths:
             example: {id: 3fa9c2d41b7e5a60}
       responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
   /scope:
+    get:
+      summary: Pick all teams, on the way to an alert outside the picked team
+      parameters: [{name: alert, in: query, description: The alert's fingerprint, schema: {type: string}}]
+      responses: {"303": {$ref: "#/components/responses/Redirect"}, default: {$ref: "#/components/responses/PageError"}}
     post:
       summary: Pick the team that the console shows
       x-role: viewer
