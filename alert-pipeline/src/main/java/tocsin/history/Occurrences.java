@@ -60,7 +60,7 @@ public final class Occurrences {
         ? times
         : new EventData.Lifetime(
             event.at(),
-            Optional.of(event.at()).filter(_ -> event.kind() == Event.Kind.EXPIRED),
+            event.kind() == Event.Kind.EXPIRED ? Optional.of(event.at()) : Optional.empty(),
             true);
   }
 

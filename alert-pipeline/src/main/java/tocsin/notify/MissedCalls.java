@@ -72,12 +72,14 @@ record MissedCalls(
         .loop()
         .after(
             left.isPositive() ? left : Duration.ZERO,
-            () ->
+            () -> {
+              if (since(key).isPresent()) {
                 store
                     .outbox()
                     .of(key)
-                    .filter(_ -> since(key).isPresent())
-                    .ifPresent(entry -> flush.accept(new Outbox.Entry(key, entry))));
+                    .ifPresent(entry -> flush.accept(new Outbox.Entry(key, entry)));
+              }
+            });
   }
 
   /// Since when every call about alerts that still need attention has been missed. A call that has
@@ -92,8 +94,11 @@ record MissedCalls(
                 each -> each.state().failure().isPresent() && !unattended(key, each).isEmpty())
             .map(Receipt::at)
             .min(Comparator.naturalOrder());
-    return since.filter(_ ->
-        route(key).isPresent() && !(targets.followUp(key).orElse(null) instanceof FollowUp.Alarm));
+    boolean counts =
+        since.isPresent()
+            && route(key).isPresent()
+            && !(targets.followUp(key).orElse(null) instanceof FollowUp.Alarm);
+    return counts ? since : Optional.empty();
   }
 
   private Optional<Route> route(LogKey key) {

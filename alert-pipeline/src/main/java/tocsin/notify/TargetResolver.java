@@ -157,8 +157,10 @@ final class TargetResolver {
   }
 
   List<DeliveryTarget> fallbacks(String group, String receiver) {
+    if (DirectAlerts.isHandoff(group)) {
+      return List.of();
+    }
     return fallback(receiver)
-        .filter(_ -> !DirectAlerts.isHandoff(group))
         .map(fallback -> integrations(group, fallback.receiver(), new DeliveryTarget.Fallback()))
         .orElse(List.of());
   }

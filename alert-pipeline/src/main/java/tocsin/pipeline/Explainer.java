@@ -158,7 +158,7 @@ final class Explainer {
         new Membership(
             route,
             route.groupKey(labels),
-            nextFlush.filter(_ -> isMember),
+            isMember ? nextFlush : Optional.empty(),
             missed.isPresent() ? skipped(route).orElse(Muted.NOT) : muted(route, inactive));
 
     int known = statuses.size();
@@ -196,8 +196,8 @@ final class Explainer {
     if (group.muted().isEmpty() && acknowledgement().isPresent()) {
       return DeliveryStatus.notSent(Reason.ACKNOWLEDGED, acknowledgement().get());
     }
-    return start(group)
-        .filter(_ -> group.muted().isEmpty())
+    Optional<Instant> started = group.muted().isEmpty() ? start(group) : Optional.empty();
+    return started
         .flatMap(start ->
             sources
                 .escalations()
@@ -210,7 +210,7 @@ final class Explainer {
                 Reason.NOT_NEEDED,
                 "the first step of " + receiver + " is due at " + time(page.first())))
         .orElseGet(() ->
-            start(group).isPresent() && group.muted().isEmpty()
+            started.isPresent()
                 ? DeliveryStatus.notSent(
                     Reason.NOT_NEEDED, "no step of " + receiver + " applies to the alert now")
                 : firing(group, new LogKey(group.key(), receiver, "", 0), Optional.empty()));
@@ -337,14 +337,14 @@ final class Explainer {
     for (Integration integration : integrationsOf(receiver)) {
       LogKey key = integration.key(group.key(), receiver);
       Optional<LastNotification> last = lastNotification(key);
+      Optional<Muted> skip = condition.isEmpty() ? skipped(group.route()) : Optional.empty();
       DeliveryStatus status =
-          skipped(group.route())
-              .filter(_ -> condition.isEmpty())
-              .map(Muted::status)
+          skip.map(Muted::status)
               .or(() -> pending(group, key, last))
               .or(() ->
-                  unused(condition, last)
-                      .filter(_ -> group.muted().isEmpty() || lastDelivery(key).isEmpty()))
+                  group.muted().isEmpty() || lastDelivery(key).isEmpty()
+                      ? unused(condition, last)
+                      : Optional.empty())
               .orElseGet(() ->
                   alert.isResolved(now)
                       ? resolved(group, key, integration, last)
@@ -367,16 +367,16 @@ final class Explainer {
 
   private Optional<DeliveryStatus> unused(
       Optional<String> condition, Optional<LastNotification> last) {
-    return condition
-        .filter(_ -> last.filter(sent -> sent.asFiring() || isCurrent(sent)).isEmpty())
-        .map(text ->
+    return last.filter(sent -> sent.asFiring() || isCurrent(sent)).isEmpty()
+        ? condition.map(text ->
             new DeliveryStatus(
                 Rank.UNUSED,
                 alert.isResolved(now) ? "Not needed: the alert has resolved" : text,
                 "",
                 acknowledgement().isPresent() && text.startsWith(NOT_ESCALATED)
                     ? Reason.ACKNOWLEDGED
-                    : Reason.NOT_NEEDED));
+                    : Reason.NOT_NEEDED))
+        : Optional.empty();
   }
 
   private boolean isCurrent(LastNotification last) {
@@ -412,11 +412,11 @@ final class Explainer {
                         || event.kind().isDelivery()
                         || event.kind().isFailure()));
     var outbox = new OutboxExplainer(notifications, alert, key, lastAttempt, now);
-    return notifications
-        .outboxEntries()
-        .of(key)
+    boolean isHeld = isHeldInMinority(key);
+    Optional<OutboxEntry> stored =
+        isHeld ? Optional.empty() : notifications.outboxEntries().of(key);
+    return stored
         .filter(entry -> entry.firing().contains(id) || entry.resolved().contains(id))
-        .filter(_ -> !isHeldInMinority(key))
         .flatMap(entry ->
             outbox.status(entry, failures(entry, key), cause(entry, key), group.nextFlush()))
         .or(() ->
@@ -424,7 +424,7 @@ final class Explainer {
                 .nextFlush()
                 .flatMap(_ -> notifications.waitsFor(key))
                 .map(local ->
-                    isHeldInMinority(key)
+                    isHeld
                         ? DeliveryStatus.waiting(Reason.MINORITY_HOLD, local)
                         : outbox.queued(Optional.empty())));
   }
@@ -692,11 +692,11 @@ final class Explainer {
   /// that was muted then gets no resolved notification of its own.
   private DeliveryStatus resolvedFromHistory(Membership group, LogKey key) {
     String outcome =
-        group
-            .nextFlush()
-            .filter(_ -> group.muted().isEmpty())
-            .map(at -> "will be sent at " + time(at) + " only with other alerts of its group")
-            .orElse("not sent");
+        group.muted().isEmpty() && group.nextFlush().isPresent()
+            ? "will be sent at "
+                + time(group.nextFlush().get())
+                + " only with other alerts of its group"
+            : "not sent";
     Optional<Instant> sent = lastDelivery(key).map(Event::at);
     if (sent.isEmpty()) {
       return resolution(outcome + ": no firing notification is on record");

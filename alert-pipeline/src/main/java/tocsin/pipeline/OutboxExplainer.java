@@ -107,14 +107,15 @@ record OutboxExplainer(
             DeliveryStatus.waiting(
                 Reason.QUEUED,
                 queued
-                    + policy
-                        .filter(_ -> since.isPresent())
-                        .map(terms ->
-                            ", until a member has a free request"
-                                + " (outbox concurrency: "
-                                + terms.atOnce()
-                                + ")")
-                        .orElse("")));
+                    + (since.isPresent()
+                        ? policy
+                            .map(terms ->
+                                ", until a member has a free request"
+                                    + " (outbox concurrency: "
+                                    + terms.atOnce()
+                                    + ")")
+                            .orElse("")
+                        : "")));
   }
 
   private Optional<String> pause() {

@@ -122,7 +122,7 @@ public final class PagesByHand {
             false);
     return pipeline
         .putNotices(List.of(page))
-        .thenApply(refused -> Optional.of(Sent.of(page)).filter(_ -> refused == 0));
+        .thenApply(refused -> refused == 0 ? Optional.of(Sent.of(page)) : Optional.<Sent>empty());
   }
 
   /// The page belongs to those who must answer it, as far as the configuration says who they are.

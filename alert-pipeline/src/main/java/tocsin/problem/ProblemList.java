@@ -168,7 +168,9 @@ public final class ProblemList {
 
   private State judge(Problem problem, ProblemKind.Alarm alarm, Entry entry, Instant now) {
     entry.dueSince =
-        Optional.of(entry.dueSince.orElse(now)).filter(_ -> problem.state() == State.FIRING);
+        problem.state() == State.FIRING
+            ? Optional.of(entry.dueSince.orElse(now))
+            : Optional.empty();
     if (problem.state() == State.QUIET) {
       return State.QUIET;
     }

@@ -59,7 +59,7 @@ public record SilencePolicy(
             .map(old ->
                 new SilencePolicy(
                     Optional.empty(),
-                    commentPattern.filter(_ -> !old.comment().equals(request.comment())),
+                    old.comment().equals(request.comment()) ? Optional.empty() : commentPattern,
                     false))
             .orElse(this);
     return applicable.violation(request.matchers(), request.comment(), length);

@@ -185,7 +185,7 @@ final class HeartbeatsTest {
             new Versioned<>(
                 new HeartbeatSchema.Entry(
                     time.get(),
-                    Optional.of(time.get()).filter(_ -> random.nextBoolean()),
+                    random.nextBoolean() ? Optional.of(time.get()) : Optional.empty(),
                     time.get()),
                 new Stamp(random.nextInt(3), "a"));
     for (int i = 0; i < 500; i++) {

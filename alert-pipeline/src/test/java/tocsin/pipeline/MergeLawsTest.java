@@ -109,7 +109,7 @@ final class MergeLawsTest {
     Supplier<HoldSchema.Hold> holds =
         () ->
             new HoldSchema.Hold(
-                Optional.of(time()).filter(_ -> random.nextBoolean()),
+                random.nextBoolean() ? Optional.of(time()) : Optional.empty(),
                 time(),
                 time(),
                 List.of(new Period(time(), time())));
@@ -179,7 +179,8 @@ final class MergeLawsTest {
     check(
         schema,
         () ->
-            new UptimeSchema.Period(time(), Optional.of(time()).filter(_ -> random.nextBoolean())));
+            new UptimeSchema.Period(
+                time(), random.nextBoolean() ? Optional.of(time()) : Optional.empty()));
   }
 
   @Test

@@ -189,8 +189,9 @@ final class UnreachablePeopleTest {
   void aReceiverWithoutStepsRaisesItOnlyWithAFallback(boolean hasFallback) {
     team.routes = List.of(route("sms", Matcher.equal("alertname", "Down")));
     team.defaultFallback =
-        Optional.of(new DeliveryPolicy.Fallback("lead", Duration.ofSeconds(60)))
-            .filter(_ -> hasFallback);
+        hasFallback
+            ? Optional.of(new DeliveryPolicy.Fallback("lead", Duration.ofSeconds(60)))
+            : Optional.empty();
     refuse("sms", "lead");
     fireUntil(80);
     assertThat(team.reportsFailure()).isFalse();

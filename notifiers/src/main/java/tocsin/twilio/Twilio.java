@@ -75,7 +75,8 @@ record Twilio(
       throws IOException, InterruptedException {
     Notification notification = request.notification();
     String code = TwilioCallback.code(notification);
-    Optional<URI> answerAt = callback.map(Callback::url).filter(_ -> notification.isFiring());
+    Optional<URI> answerAt =
+        notification.isFiring() ? callback.map(Callback::url) : Optional.empty();
     var form = new HashMap<>(Map.of("To", to, "From", from));
     if (mode == Mode.CALL) {
       form.put("Timeout", String.valueOf(ringing.toSeconds()));

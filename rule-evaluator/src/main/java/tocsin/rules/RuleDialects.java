@@ -84,7 +84,7 @@ final class RuleDialects {
             && type.text().equalsIgnoreCase("vlogs"),
         group
             .parsed("eval_offset", FractionalDuration::parseSigned)
-            .or(() -> Optional.of(Duration.ZERO).filter(_ -> aligned)),
+            .or(() -> aligned ? Optional.of(Duration.ZERO) : Optional.empty()),
         parameters(group),
         headers(group),
         sourceTenants(group),

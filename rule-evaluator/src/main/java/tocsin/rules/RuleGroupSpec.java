@@ -152,9 +152,9 @@ public record RuleGroupSpec(
 
   /// The tenants whose series it reads in place of its team's; empty for an ordinary group.
   public Optional<Scope> sourceTenants() {
-    return scope
-        .filter(_ -> !extensions.sourceTenants().isEmpty())
-        .map(own -> new Scope(own.label(), extensions.sourceTenants()));
+    return extensions.sourceTenants().isEmpty()
+        ? Optional.empty()
+        : scope.map(own -> new Scope(own.label(), extensions.sourceTenants()));
   }
 
   /// The only series that its rules may read; empty for all.

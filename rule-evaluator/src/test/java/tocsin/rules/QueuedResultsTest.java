@@ -28,7 +28,8 @@ class QueuedResultsTest {
                 world.results.put(samples.getFirst().labels().get(Labels.METRIC_NAME), samples);
                 settled.complete(null);
               });
-          return new Receipt(List.of(), settled, () -> rejection.filter(_ -> settled.isDone()));
+          return new Receipt(
+              List.of(), settled, () -> settled.isDone() ? rejection : Optional.empty());
         };
   }
 

@@ -81,15 +81,15 @@ public final class HiddenIncidents {
     if (takesPartInInhibition(ended)) {
       expiryOf(ended).ifPresent(expiry -> dependencies.holds().skip(ended, expiry));
     }
-    firedSoFar(ended)
-        .filter(_ -> dependencies.holds().isSource(ended.labels()))
-        .filter(_ -> EndTimes.isLate(ended))
-        .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
-        .map(source ->
-            new Lifetime(
-                source.labels(), Instants.later(source.start(), ended.endsAt()), source.end()))
-        .ifPresent(excess ->
-            dependencies.holds().withoutGaps(excess).forEach(dependencies.rechecks()::doubt));
+    if (dependencies.holds().isSource(ended.labels()) && EndTimes.isLate(ended)) {
+      firedSoFar(ended)
+          .filter(source -> ended.endsAt().plus(TIMING.step()).isBefore(source.end()))
+          .map(source ->
+              new Lifetime(
+                  source.labels(), Instants.later(source.start(), ended.endsAt()), source.end()))
+          .ifPresent(excess ->
+              dependencies.holds().withoutGaps(excess).forEach(dependencies.rechecks()::doubt));
+    }
   }
 
   /// When an alert expired, if that was after its real end. Only an expiry puts an occurrence on

@@ -108,7 +108,7 @@ public final class Holds {
       gaps.add(new Period(from, judged));
     }
     Optional<Instant> held = of(last.labels()).flatMap(Hold::end);
-    Optional<Instant> end = held.filter(_ -> last.isResolved(last.updatedAt()));
+    Optional<Instant> end = last.isResolved(last.updatedAt()) ? held : Optional.empty();
     if (!end.equals(held) || !gaps.equals(gapsOf(last.labels()))) {
       put(last, end, gaps);
     }
@@ -173,13 +173,14 @@ public final class Holds {
   /// The end that a stored alert would get, if it is held. That is never before its start, which
   /// the other side of a partition may have set.
   public Optional<Instant> endOf(Alert stored) {
-    return of(stored.labels())
-        .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
-        .filter(hold -> !Instants.isFromFuture(hold.updatedAt(), clock.instant()))
-        .filter(hold -> !stored.startsAt().isAfter(hold.updatedAt()))
-        .flatMap(Hold::end)
-        .filter(_ -> !stored.isResolved(clock.instant()))
-        .map(end -> Instants.later(end, stored.startsAt()));
+    return stored.isResolved(clock.instant())
+        ? Optional.empty()
+        : of(stored.labels())
+            .filter(hold -> hold.writtenAt().plus(VALIDITY).isAfter(clock.instant()))
+            .filter(hold -> !Instants.isFromFuture(hold.updatedAt(), clock.instant()))
+            .filter(hold -> !stored.startsAt().isAfter(hold.updatedAt()))
+            .flatMap(Hold::end)
+            .map(end -> Instants.later(end, stored.startsAt()));
   }
 
   public boolean isHeld(Alert stored) {

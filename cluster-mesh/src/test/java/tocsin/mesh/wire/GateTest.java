@@ -106,7 +106,8 @@ final class GateTest {
     assertThat(start("b", known(), trust(ours, Optional.of(ours), ours, asked, verified)).call(a))
         .succeedsWithin(TIMEOUT);
     // A member that has only a server's certificate shows it when it is dialled.
-    Optional<Identity> unverifiable = Optional.of(theirs).filter(_ -> asked == ClientAuth.REQUIRE);
+    Optional<Identity> unverifiable =
+        asked == ClientAuth.REQUIRE ? Optional.of(theirs) : Optional.empty();
     assertThat(start("c", known(), trust(ours, unverifiable, ours, asked, verified)).call(a))
         .succeedsWithin(TIMEOUT);
     assertHeld(start("d", known(), trust(theirs, unverifiable, ours, asked, verified)).call(a));

@@ -162,7 +162,9 @@ public final class AlertmanagerFile {
       problems.add(new Problem(file.toString(), 0, "", "no route provided in config"));
     }
     Optional<Read> read =
-        document.filter(_ -> parsed).flatMap(found -> build(file, found, mustache, problems));
+        parsed
+            ? document.flatMap(found -> build(file, found, mustache, problems))
+            : Optional.empty();
     document.map(ConfigDocument::redaction).ifPresent(problems::redact);
     return read;
   }
@@ -193,23 +195,24 @@ public final class AlertmanagerFile {
     pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
     problems.warnings().forEach(warning -> warnings.add(warning.toString()));
     warnings.replaceAll(document.redaction());
-    return pipeline
-        .filter(_ -> problems.isEmpty())
-        .map(found ->
-            new Read(
-                found,
-                ConfigPrinter.print(document.printable(), matchers),
-                warnings,
-                wording,
-                templateGlobs(file, fields),
-                tracing,
-                eventOutputs,
-                document.sources(),
-                List.copyOf(OwnKeys.in(document.written())),
-                document.printable(),
-                Optional.of(
-                    new TeamRoutesReader(
-                        matchers, network, base, fields.node(), wording, TeamAccess.NONE))));
+    if (!problems.isEmpty()) {
+      return Optional.empty();
+    }
+    return pipeline.map(found ->
+        new Read(
+            found,
+            ConfigPrinter.print(document.printable(), matchers),
+            warnings,
+            wording,
+            templateGlobs(file, fields),
+            tracing,
+            eventOutputs,
+            document.sources(),
+            List.copyOf(OwnKeys.in(document.written())),
+            document.printable(),
+            Optional.of(
+                new TeamRoutesReader(
+                    matchers, network, base, fields.node(), wording, TeamAccess.NONE))));
   }
 
   /// The patterns of the included files and templates that a text names, even if it has errors.

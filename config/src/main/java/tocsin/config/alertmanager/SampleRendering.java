@@ -57,7 +57,7 @@ final class SampleRendering {
             labels,
             annotations,
             at,
-            Optional.of(at).filter(_ -> status.equals("resolved")),
+            status.equals("resolved") ? Optional.of(at) : Optional.empty(),
             "http://localhost",
             labels.fingerprint().toString());
     return TemplateData.of(

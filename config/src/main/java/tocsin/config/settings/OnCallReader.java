@@ -326,9 +326,10 @@ public final class OnCallReader {
                     scope
                         .map(team -> Labels.EMPTY.with(team.label(), team.values().getFirst()))
                         .orElse(Labels.EMPTY)));
-    notices
-        .filter(_ -> !reporting.changes() && !reporting.problems())
-        .ifPresent(fields -> fields.withoutEffect("changes and problems are both off", "labels"));
+    if (!reporting.changes() && !reporting.problems()) {
+      notices.ifPresent(
+          fields -> fields.withoutEffect("changes and problems are both off", "labels"));
+    }
     notices.ifPresent(fields -> fields.done("notices"));
     return reporting;
   }

@@ -140,8 +140,9 @@ public final class WebConfigFile {
     Optional<Fields> http = fields.fields("http_server_config");
     boolean http2 = http.flatMap(each -> each.bool("http2")).orElse(true);
     Map<String, String> headers = http.map(WebConfigFile::headers).orElse(Map.of());
-    http.filter(_ -> http2 && tls.isEmpty())
-        .ifPresent(each -> each.withoutEffect("HTTP/2 needs TLS", "http2"));
+    if (http2 && tls.isEmpty()) {
+      http.ifPresent(each -> each.withoutEffect("HTTP/2 needs TLS", "http2"));
+    }
     http.ifPresent(each -> each.done("http_server_config"));
     Optional<RateLimit> limit = fields.fields("rate_limit").flatMap(WebConfigFile::rateLimit);
     Map<String, String> users = users(fields);

@@ -186,8 +186,10 @@ final class Exchange implements Response.Listener {
   }
 
   private IOException translate(HttpClient client, URI url, Throwable failure) {
+    if (connection != null) {
+      return Failures.of(failure);
+    }
     return proxy(client, url)
-        .filter(_ -> connection == null)
         .map(proxy -> Failures.ofProxy(proxy, failure))
         .orElseGet(() -> Failures.of(failure));
   }

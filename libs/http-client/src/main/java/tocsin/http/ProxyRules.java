@@ -72,7 +72,9 @@ final class ProxyRules {
   /// The proxy for a destination; empty for a direct connection.
   Optional<URI> proxyFor(String scheme, String host, int port) {
     Optional<URI> proxy = scheme.equals("https") ? secure : plain;
-    return proxy.filter(_ -> !isDirect(host.toLowerCase(Locale.ROOT), port));
+    return proxy.isEmpty() || isDirect(host.toLowerCase(Locale.ROOT), port)
+        ? Optional.empty()
+        : proxy;
   }
 
   private boolean isDirect(String host, int port) {

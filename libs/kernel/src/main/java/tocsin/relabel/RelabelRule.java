@@ -117,10 +117,10 @@ public final class RelabelRule {
     String target = terms.result().target();
     return switch (terms.action()) {
       case REPLACE -> Optional.of(replaced(labels, value));
-      case KEEP -> Optional.of(labels).filter(_ -> pattern.matches(value));
-      case DROP -> Optional.of(labels).filter(_ -> !pattern.matches(value));
-      case KEEPEQUAL -> Optional.of(labels).filter(_ -> labels.get(target).equals(value));
-      case DROPEQUAL -> Optional.of(labels).filter(_ -> !labels.get(target).equals(value));
+      case KEEP -> pattern.matches(value) ? Optional.of(labels) : Optional.empty();
+      case DROP -> pattern.matches(value) ? Optional.empty() : Optional.of(labels);
+      case KEEPEQUAL -> labels.get(target).equals(value) ? Optional.of(labels) : Optional.empty();
+      case DROPEQUAL -> labels.get(target).equals(value) ? Optional.empty() : Optional.of(labels);
       case HASHMOD -> Optional.of(labels.with(target, hash(value)));
       case LABELMAP -> Optional.of(mapped(labels));
       case LABELDROP -> Optional.of(labels.filter(name -> !pattern.matches(name)));

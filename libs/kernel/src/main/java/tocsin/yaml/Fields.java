@@ -216,9 +216,9 @@ public final class Fields {
 
   /// Accepts a key that has no effect, and warns if it is set to anything but `false`.
   public void ignored(String key, String reason) {
-    node(key)
-        .filter(_ -> !Set.of("", "false").contains(text(key, "")))
-        .ifPresent(_ -> withoutEffect(reason, key));
+    if (node(key).isPresent() && !Set.of("", "false").contains(text(key, ""))) {
+      withoutEffect(reason, key);
+    }
   }
 
   /// Warns of each of these keys that has a value of any type.

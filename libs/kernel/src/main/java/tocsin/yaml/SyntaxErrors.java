@@ -65,15 +65,16 @@ final class SyntaxErrors {
     if (problem.startsWith("mapping values")) {
       return "; check the indentation, and quote a text that contains \": \"";
     }
-    return error
-        .getContextMark()
-        .filter(_ -> error.getContext() != null)
-        .map(mark ->
-            " ("
-                + error.getContext()
-                + " that starts on line "
-                + (linesBefore + mark.getLine() + 1)
-                + ")")
-        .orElse("");
+    return error.getContext() != null
+        ? error
+            .getContextMark()
+            .map(mark ->
+                " ("
+                    + error.getContext()
+                    + " that starts on line "
+                    + (linesBefore + mark.getLine() + 1)
+                    + ")")
+            .orElse("")
+        : "";
   }
 }

@@ -175,7 +175,9 @@ final class RuleRewind {
     }
     if (refold.isPresent()) {
       toSend.add(context.alerting().replace(group, rule, refold.get(), late, inputs));
-      rule.state().lateData(inputs.summary().filter(_ -> context.stored().holds(rule)));
+      var late = inputs.summary();
+      rule.state()
+          .lateData(late.isPresent() && context.stored().holds(rule) ? late : Optional.empty());
       refold.get().lastFired().ifPresent(rule.state()::fired);
     }
     rule.state().wrote(series.get(), last);

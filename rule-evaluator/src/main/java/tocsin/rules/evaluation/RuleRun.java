@@ -200,7 +200,9 @@ final class RuleRun {
     if (!outcome.toSend().isEmpty()) {
       context.send(List.of(outcome.toSend()));
     }
-    rule.state().lateData(result.inputs().summary().filter(_ -> context.stored().holds(rule)));
+    var late = result.inputs().summary();
+    rule.state()
+        .lateData(late.isPresent() && context.stored().holds(rule) ? late : Optional.empty());
     if (outcome.fires()) {
       rule.state().fired(tick.slot());
     }
@@ -268,7 +270,7 @@ final class RuleRun {
       rule.state().forgetSeries();
     }
     rule.state().succeeded(tick.slot(), took, series.size());
-    Optional<String> problem = problemOf(receipt).filter(_ -> !series.isEmpty());
+    Optional<String> problem = series.isEmpty() ? Optional.empty() : problemOf(receipt);
     rule.state().lastWrite(receipt);
     if (problem.isPresent()) {
       context.metrics().ruleFailed(group.key());

@@ -101,12 +101,9 @@ public final class ScopedExpressions implements Expressions, SourceDirectory.Hol
   }
 
   private Sample labelled(Sample sample) {
+    Optional<String> team = sourceSeries.isEmpty() ? scope.onlyValue() : Optional.empty();
     Labels labels =
-        scope
-            .onlyValue()
-            .filter(_ -> sourceSeries.isEmpty())
-            .map(team -> sample.labels().with(scope.label(), team))
-            .orElse(sample.labels());
+        team.map(name -> sample.labels().with(scope.label(), name)).orElse(sample.labels());
     return new Sample(labels, sample.timestampMillis(), sample.value(), sample.histogram());
   }
 

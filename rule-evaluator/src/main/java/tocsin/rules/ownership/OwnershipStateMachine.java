@@ -338,17 +338,18 @@ public final class OwnershipStateMachine {
   /// The owner and cost of a shared group, for balancing among these members. Waiting for a storage
   /// that takes no results is no load, so such a group of this member is left out.
   Optional<Balance.Placed> placement(List<String> ready) {
-    return owner()
-        .filter(owner -> group.isShared() && ready.contains(owner))
-        .filter(_ -> !isOwner() || schedule.hasSentResults())
-        .map(owner ->
-            new Balance.Placed(
-                key,
-                owner,
-                cost(),
-                schedule.isIdle()
-                    && !stallPin.isPending()
-                    && candidates.names().containsAll(ready)));
+    return !isOwner() || schedule.hasSentResults()
+        ? owner()
+            .filter(owner -> group.isShared() && ready.contains(owner))
+            .map(owner ->
+                new Balance.Placed(
+                    key,
+                    owner,
+                    cost(),
+                    schedule.isIdle()
+                        && !stallPin.isPending()
+                        && candidates.names().containsAll(ready)))
+        : Optional.empty();
   }
 
   /// The duration of the last evaluation as a fraction of the interval.

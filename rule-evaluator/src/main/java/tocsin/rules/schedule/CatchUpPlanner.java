@@ -179,12 +179,13 @@ final class CatchUpPlanner {
   /// A remote storage is often slow just before it fails, so the last evaluation alone would thin
   /// out the catch-up.
   private Duration expectedDuration(RuleGroupMark mark) {
-    return mark.ticks().stream()
-        .filter(tick -> tick.kind() == Kind.IN_TIME || tick.kind() == Kind.CAUGHT_UP)
-        .map(RuleGroupMark.Tick::took)
-        .min(Duration::compareTo)
-        .filter(_ -> !group.readsPushedSamples())
-        .orElse(mark.took());
+    return group.readsPushedSamples()
+        ? mark.took()
+        : mark.ticks().stream()
+            .filter(tick -> tick.kind() == Kind.IN_TIME || tick.kind() == Kind.CAUGHT_UP)
+            .map(RuleGroupMark.Tick::took)
+            .min(Duration::compareTo)
+            .orElse(mark.took());
   }
 
   /// The pause that lets the storage show the results of one missed evaluation to the next.

@@ -59,7 +59,7 @@ final class Isolation {
         lastCutOff = cutOffSince.map(_ -> new Span(since, now));
         onReached.accept(since);
       });
-      cutOffSince = cutOffSince.filter(_ -> rejoinWait.isPending());
+      cutOffSince = rejoinWait.isPending() ? cutOffSince : Optional.empty();
       return;
     }
     majorityLostAt = Optional.of(lost.orElse(now));
@@ -122,7 +122,7 @@ final class Isolation {
                 .filter(since -> !now.isBefore(since.plus(context.timing().senderSilence())))
                 .isPresent();
     Optional<Instant> start = fires ? Optional.of(alertStart.orElse(now)) : alertStart;
-    alertStart = start.filter(_ -> fires);
+    alertStart = fires ? start : Optional.empty();
     if (start.isPresent()) {
       Labels labels =
           Labels.of(Labels.ALERT_NAME, ALERT, "member", context.self(), "severity", "critical");

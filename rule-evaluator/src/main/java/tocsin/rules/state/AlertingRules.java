@@ -194,10 +194,11 @@ public final class AlertingRules {
           group.sampleMillis(tick.slot()),
           samples);
       fires |= RuleAlerts.isFiring(alert);
-      Episode.between(change.before(), alert.state(), tick.slot())
-          .filter(_ -> rule.readsPushedSamples())
-          .ifPresent(
-              ended -> timelines.put(rule.key(), id, timelines.get(rule.key(), id).with(ended)));
+      if (rule.readsPushedSamples()) {
+        Episode.between(change.before(), alert.state(), tick.slot())
+            .ifPresent(
+                ended -> timelines.put(rule.key(), id, timelines.get(rule.key(), id).with(ended)));
+      }
       // With late samples, a repeated evaluation can differ from the first.
       if (!tick.again() || (!superseded && !alert.state().equals(change.before()))) {
         alert = comparison.compare(alert);

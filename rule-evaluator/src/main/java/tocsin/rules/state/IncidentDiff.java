@@ -153,7 +153,11 @@ final class IncidentDiff {
       sendMissed(Kind.MISSED, unsure.map(Span::start).orElse(Instant.MAX));
       unsure.ifPresentOrElse(
           incident -> openAndHold(incident, firedAt.isPresent()),
-          () -> firedAt.filter(_ -> !isQuiet()).ifPresent(this::open));
+          () -> {
+            if (!isQuiet()) {
+              firedAt.ifPresent(this::open);
+            }
+          });
     } else if (firedAt.isPresent()) {
       sendMissed(Kind.OVERTAKEN);
       if (!isQuiet()) {
@@ -282,10 +286,9 @@ final class IncidentDiff {
     boolean extra = end.equals(entry.withdrawnEnd());
     boolean pending = fold.state().orElse(null) instanceof AlertState.Pending;
     // An extra page must not overtake a real incident.
-    Optional<Held> hold =
-        hold(end, before)
-            .filter(_ -> input != Input.COMPLETE || (before.isPresent() && pending))
-            .filter(_ -> !extra || fold.ended().stream().noneMatch(this::isUnknown));
+    boolean overtakes = extra && fold.ended().stream().anyMatch(this::isUnknown);
+    boolean isInDoubt = input != Input.COMPLETE || (before.isPresent() && pending);
+    Optional<Held> hold = isInDoubt && !overtakes ? hold(end, before) : Optional.empty();
     if (hold.isPresent()) {
       sendMissed(Kind.OVERTAKEN, start);
       refresh(entry, hold.get(), start);
@@ -317,7 +320,9 @@ final class IncidentDiff {
         situation.awaitsPeers() || input == Input.SUPERSEDED
             ? later(held.until(), end.plus(RuleTiming.DEFAULT.isolationHold()))
             : held.until();
-    return Optional.of(held).filter(_ -> situation.at().isBefore(limit) && tolerance.isPositive());
+    return situation.at().isBefore(limit) && tolerance.isPositive()
+        ? Optional.of(held)
+        : Optional.empty();
   }
 
   /// If an incident ended while no member could evaluate it, its senders may have been shut out
@@ -330,7 +335,7 @@ final class IncidentDiff {
             .map(held -> held.until().minus(situation.tolerance()))
             .filter(before.get().end()::isBefore)
         : Stream.of(
-                Optional.of(situation.now()).filter(_ -> situation.missed()),
+                situation.missed() ? Optional.of(situation.now()) : Optional.<Instant>empty(),
                 situation
                     .lastCutOff()
                     .filter(cutOff -> cutOff.start().isBefore(end))

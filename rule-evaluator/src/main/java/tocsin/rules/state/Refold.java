@@ -96,12 +96,13 @@ public final class Refold {
       case Firing firing ->
           Optional.of(during(firing.activeAt(), Optional.of(firing.firedAt()), firing.keptSince()));
       case AlertState.Resolved over ->
-          Optional.of(
+          over.resolvedAt().isBefore(first)
+              ? Optional.empty()
+              : Optional.of(
                   during(
                       over.activeAt(),
                       Optional.of(over.firedAt()),
-                      Optional.of(keptSince(over.resolvedAt()))))
-              .filter(_ -> !over.resolvedAt().isBefore(first));
+                      Optional.of(keptSince(over.resolvedAt()))));
     };
   }
 

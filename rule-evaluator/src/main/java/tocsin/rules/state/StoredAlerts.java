@@ -175,8 +175,9 @@ public final class StoredAlerts {
       case LedgerEntry.Closed closed when closed.withdrawn() ->
           Optional.of(new LateAlert(alert, LateAlert.Effect.WITHDRAWN, last.updatedAt()));
       default ->
-          Optional.of(new LateAlert(alert, LateAlert.Effect.FROM_BACKLOG, last.openedAt()))
-              .filter(_ -> last.fromBacklog());
+          last.fromBacklog()
+              ? Optional.of(new LateAlert(alert, LateAlert.Effect.FROM_BACKLOG, last.openedAt()))
+              : Optional.empty();
     };
   }
 

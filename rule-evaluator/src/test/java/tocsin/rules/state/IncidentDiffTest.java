@@ -187,8 +187,9 @@ class IncidentDiffTest {
     var resolved = LedgerEntry.of(at(60), new LedgerEntry.Closed(at(70), false), at(70));
     var fold =
         new IncidentDiff.Fold(
-            Optional.<AlertState>of(new AlertState.Firing(at(90), at(90), Optional.empty()))
-                .filter(_ -> fires),
+            fires
+                ? Optional.<AlertState>of(new AlertState.Firing(at(90), at(90), Optional.empty()))
+                : Optional.empty(),
             List.of(new Span(at(50), at(60))));
 
     assertThat(
@@ -217,8 +218,9 @@ class IncidentDiffTest {
             LedgerEntry.of(at(20), new LedgerEntry.Closed(at(50), false), at(50)));
     var fold =
         new IncidentDiff.Fold(
-            Optional.<AlertState>of(new AlertState.Firing(at(90), at(90), Optional.empty()))
-                .filter(_ -> fires),
+            fires
+                ? Optional.<AlertState>of(new AlertState.Firing(at(90), at(90), Optional.empty()))
+                : Optional.empty(),
             List.of(new Span(at(60), at(70))));
     var situation = justRejoined(IncidentDiff.Occasion.EVALUATION);
     assertThat(IncidentDiff.decide(fold, ledger, IncidentDiff.Input.COMPLETE, situation))

@@ -184,9 +184,10 @@ public final class PageScenario {
         .findFirst()
         .map(episode -> episode + " resolved without a notification" + why(episode))
         .or(() ->
-            pages.copies().stream()
-                .filter(_ -> broken.isEmpty())
-                .findFirst()
-                .map(copy -> "duplicate without a fault: " + copy));
+            broken.isEmpty()
+                ? pages.copies().stream()
+                    .findFirst()
+                    .map(copy -> "duplicate without a fault: " + copy)
+                : Optional.empty());
   }
 }

@@ -97,7 +97,9 @@ final class Judge {
                   new Entry(
                       alert.labels(),
                       alert.startsAt(),
-                      Optional.of(alert.endsAt()).filter(_ -> alert.isResolved(sent.now()))))
+                      alert.isResolved(sent.now())
+                          ? Optional.of(alert.endsAt())
+                          : Optional.empty()))
               .toList());
     }
   }

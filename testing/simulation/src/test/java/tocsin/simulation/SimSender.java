@@ -120,7 +120,7 @@ final class SimSender {
   }
 
   private void write(SimMember member, List<Sample> batch) {
-    connection = Optional.of(member).filter(_ -> keepsConnection);
+    connection = keepsConnection ? Optional.of(member) : Optional.empty();
     CompletableFuture<Optional<List<Refused>>> response = member.tryToWrite(batch);
     CompletableFuture<?> handled =
         response.thenAccept(refused -> {

@@ -195,7 +195,7 @@ public final class Cli {
     List<String> rest =
         alias ? List.of(arguments).subList(1, arguments.length) : List.of(arguments);
     // Upstream's tools have no default server.
-    var globals = new Globals(streams, localUrl.filter(_ -> !alias));
+    var globals = new Globals(streams, alias ? Optional.empty() : localUrl);
     CommandLine line =
         commandLine(program, globals, defaults, rest.isEmpty() ? "" : rest.getFirst());
     try (globals) {

@@ -45,7 +45,7 @@ final class MissingSamples {
   private record Origin(SeriesSource storage, Optional<Matcher> team) {
     static Origin of(SeriesSource storage, RuleGroupSpec group) {
       boolean tenant = storage instanceof RemoteSource remote && remote.isTenant();
-      return new Origin(storage, group.readScope().filter(_ -> !tenant).map(Scope::matcher));
+      return new Origin(storage, tenant ? Optional.empty() : group.readScope().map(Scope::matcher));
     }
   }
 

@@ -103,7 +103,9 @@ public final class ConfigService {
     Stream<Tenant> all =
         scope
             .map(own ->
-                own.values().stream().filter(_ -> own.label().equals(label())).map(Tenant::new))
+                own.label().equals(label())
+                    ? own.values().stream().map(Tenant::new)
+                    : Stream.<Tenant>empty())
             .orElseGet(() -> Stream.concat(Stream.of(Tenant.DEFAULT), store.tenants().stream()));
     return all.distinct().sorted(Comparator.comparing(Tenant::name)).toList();
   }

@@ -109,9 +109,10 @@ public final class Upload {
                 checkSize(characters(top));
                 return reader.apply(Fields.of(top, problems));
               });
-      return result
-          .filter(_ -> problems.isEmpty())
-          .orElseThrow(() -> ConfigException.invalid(problems.report().strip()));
+      if (result.isEmpty() || !problems.isEmpty()) {
+        throw ConfigException.invalid(problems.report().strip());
+      }
+      return result.get();
     } catch (MemoryLimitException e) {
       if (e.isTooLarge()) {
         throw ConfigException.invalid("the document is too large: " + e.getMessage());

@@ -94,13 +94,15 @@ record AbsentRules(
     String name = Expressions.required(onName, Labels.ALERT_NAME).orElse("");
     var cause =
         new Cause(Reason.RULE_MISTAKE, name + " is a recording rule, which raises no alerts");
+    if (isLoaded(Labels.of(Labels.ALERT_NAME, name))) {
+      return Stream.empty();
+    }
     return groups.stream()
         .map(RuleGroupView::spec)
         .filter(group ->
             group.rules().stream()
                 .anyMatch(rule -> rule instanceof RuleSpec.Recording && rule.name().equals(name)))
         .limit(1)
-        .filter(_ -> !isLoaded(Labels.of(Labels.ALERT_NAME, name)))
         .map(group -> RuleReport.notLoaded(name, group.file(), cause));
   }
 

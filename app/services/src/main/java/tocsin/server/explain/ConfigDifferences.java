@@ -62,7 +62,8 @@ record ConfigDifferences(FileDifference.Report files, EventStore history, Instan
 
   /// The other versions of a loaded rule, and of the recording rules that it reads.
   List<PathLine> of(RuleGroupSpec group, RuleSpec rule) {
-    Optional<Scope> team = group.scope().filter(_ -> SourceGroups.sourceOf(group).isEmpty());
+    Optional<Scope> team =
+        SourceGroups.sourceOf(group).isEmpty() ? group.scope() : Optional.empty();
     List<RuleName> names =
         Stream.concat(
                 Stream.of(RuleName.of(rule)),

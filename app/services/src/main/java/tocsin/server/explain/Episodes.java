@@ -51,7 +51,7 @@ final class Episodes {
             new Episode(
                 alert.labels(),
                 alert.startsAt(),
-                Optional.of(alert.endsAt()).filter(_ -> alert.isResolved(at)),
+                alert.isResolved(at) ? Optional.of(alert.endsAt()) : Optional.empty(),
                 false);
         found.merge(
             alert.fingerprint(),

@@ -211,8 +211,9 @@ public record ExplainReport(
         .flatMap(last ->
             last.reason() == Reason.SENT
                 ? Optional.of(afterSent(own, last))
-                : Optional.of(last.cause().and("now " + asClause(rule.verdict())))
-                    .filter(_ -> rule.reason() == Reason.CONDITION_FALSE))
+                : (rule.reason() == Reason.CONDITION_FALSE
+                    ? Optional.of(last.cause().and("now " + asClause(rule.verdict())))
+                    : Optional.empty()))
         .orElse(own);
   }
 

@@ -143,10 +143,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     List<RuleReport> found =
         Stream.concat(diagnose(selected, input, at).stream(), missing).limit(MAX_RULES).toList();
     Optional<Cause> unlisted =
-        input
-            .rejections()
-            .unlistedAlerts(matchers)
-            .filter(_ -> !isOneKnownAlert(matchers, candidates));
+        isOneKnownAlert(matchers, candidates)
+            ? Optional.empty()
+            : input.rejections().unlistedAlerts(matchers);
     var notes = new ArrayList<>(notes(input, found, alerts, at));
     if (at.isEmpty()) {
       notes.addAll(new SourceCauses(rules, input.groups(), matchers).notes(found));
@@ -164,7 +163,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
     List<Cause> heartbeats =
         at.isPresent() ? List.of() : HeartbeatCauses.of(source.heartbeats(), matchers);
     Optional<Cause> heartbeat =
-        heartbeats.stream().findFirst().filter(_ -> found.isEmpty() && alerts.isEmpty());
+        found.isEmpty() && alerts.isEmpty() ? heartbeats.stream().findFirst() : Optional.empty();
     notes.addAll(heartbeats);
     heartbeat.ifPresent(notes::remove);
     boolean isUnknown = found.isEmpty() && alerts.isEmpty() && heartbeat.isEmpty();
@@ -256,7 +255,7 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
       InputDiagnosis input, Labels alert, Optional<Instant> at) {
     return input.loads().notes().stream().anyMatch(each -> each.reason() == Reason.RELOAD_FAILED)
         ? Optional.of("The last reload failed, so the earlier configuration is still in force")
-        : input.differences().unloadedRouting(alert).filter(_ -> at.isEmpty());
+        : (at.isEmpty() ? input.differences().unloadedRouting(alert) : Optional.empty());
   }
 
   private List<AlertReport> reports(
@@ -486,23 +485,22 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
             .orElseGet(past::cause);
     boolean rejected = decisive.isEmpty() && past.state().equals(PastState.REJECTED);
     var traced = new TracedAlert(labels, events, current, at.orElseGet(source::now));
+    Optional<Explanation> accepted = rejected ? Optional.empty() : current;
     return Optional.of(
         new AlertReport(
             id,
             labels,
-            current
-                .filter(_ -> !rejected)
+            accepted
                 .map(Explanation::state)
                 .orElse(at.isPresent() || rejected ? past.state() : "forgotten"),
             cause.reason(),
             cause.text(),
-            current.filter(_ -> !rejected),
+            accepted,
             stored.stream().map(each -> names.line(each, Optional.of(id))).toList(),
             stored.size() == MAX_EVENTS,
-            tracer
-                .filter(_ -> !rejected && !labels.isEmpty())
-                .map(each -> each.trace(traced))
-                .orElse(PathTracer.Trace.NONE)));
+            !rejected && !labels.isEmpty()
+                ? tracer.map(each -> each.trace(traced)).orElse(PathTracer.Trace.NONE)
+                : PathTracer.Trace.NONE));
   }
 
   private List<String> suggestions(List<Matcher> matchers) throws InterruptedException {

@@ -51,9 +51,9 @@ record InputDiagnosis(
                   .filter(name -> followed.size() < MAX_DEPTH && followed.add(name))
                   .flatMap(name -> recorded(name, group, seen, matchers, followed))
                   .or(() ->
-                      metric
-                          .filter(_ -> seen.reason() == Reason.SERIES_MISSING)
-                          .flatMap(loads::recordingRule))
+                      seen.reason() == Reason.SERIES_MISSING
+                          ? metric.flatMap(loads::recordingRule)
+                          : Optional.empty())
                   .or(() -> metric.flatMap(name -> absent.recordingRule(name, group)))
                   .or(() -> behind(group, selector, seen, data))
                   .or(() -> outsideScope(group, selector, seen))
@@ -164,13 +164,14 @@ record InputDiagnosis(
     if (causes.stream().allMatch(Optional::isPresent)) {
       return causes.stream().flatMap(Optional::stream).findFirst();
     }
-    return Optional.of(
+    return seen.reason() == Reason.SERIES_MISSING
+        ? Optional.of(
             new Cause(
                 Reason.NOT_EVALUATED,
                 "the recording rule "
                     + metric
                     + " has a result, but has not written it to this storage"))
-        .filter(_ -> seen.reason() == Reason.SERIES_MISSING);
+        : Optional.empty();
   }
 
   private Optional<Cause> recorded(

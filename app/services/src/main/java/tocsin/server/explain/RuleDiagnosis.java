@@ -131,8 +131,7 @@ record RuleDiagnosis(
             ? List.of()
             : source.mistakes(spec, input.groups());
     outcome = withMistakes(outcome, mistakes);
-    String owner =
-        group.owner().filter(_ -> !isPast).map(found -> hosts.apply(found.member())).orElse("");
+    String owner = isPast ? "" : group.owner().map(found -> hosts.apply(found.member())).orElse("");
     return new RuleReport(
         spec.name(),
         group.spec().name(),
@@ -459,13 +458,14 @@ record RuleDiagnosis(
                       at,
                       Matcher.equal("alertstate", "firing"))
                   .isEmpty();
-      return Optional.of(
+      return missed
+          ? Optional.of(
               new Cause(
                   Reason.BACKLOG_NOT_EVALUATED,
                   "the condition was true between %s and %s, but those samples arrived in a backlog by %s, beyond the %s that a rewind reaches (catch_up_iterations), and were not evaluated"
                       .formatted(
                           time(from), time(to), time(late.arrived()), DurationText.format(reach))))
-          .filter(_ -> missed);
+          : Optional.empty();
     } catch (QueryException _) {
       return Optional.empty(); // the rule itself did not fail
     }
@@ -574,8 +574,9 @@ record RuleDiagnosis(
     return blocked()
         .map(cause -> new Cause(cause.reason(), "not sent: " + cause.text()))
         .or(() ->
-            Optional.of(dropped())
-                .filter(_ -> alerts.stream().allMatch(each -> source.relabel(each).isEmpty())))
+            alerts.stream().allMatch(each -> source.relabel(each).isEmpty())
+                ? Optional.of(dropped())
+                : Optional.empty())
         .map(cause ->
             new Outcome(
                 State.FIRING,

@@ -52,7 +52,7 @@ final class ScopedHistory {
 
   private Optional<Event> visible(Event event) {
     if (event.data() instanceof EventData.SilenceCopy silence) {
-      return Optional.of(event).filter(_ -> isVisible(silence)).map(this::whole);
+      return isVisible(silence) ? Optional.of(whole(event)) : Optional.empty();
     }
     if (event.kind() == Event.Kind.EVENTS_LOST) {
       return Optional.of(whole(event));

@@ -52,8 +52,9 @@ public record SelectorAnalysis(LiveData data) {
               .formatted(subject, format(sighting.searched())));
     }
     Instant last = sighting.last().get();
-    Optional<Cause> gaps =
-        gaps(expr).filter(_ -> isCurrent(last, data.interval(selector).orElseThrow()));
+    boolean isCurrent =
+        data.interval(selector).filter(interval -> isCurrent(last, interval)).isPresent();
+    Optional<Cause> gaps = isCurrent ? gaps(expr) : Optional.empty();
     if (gaps.isPresent()) {
       return gaps.get();
     }
@@ -110,8 +111,9 @@ public record SelectorAnalysis(LiveData data) {
     }
     String never =
         none + (searched.isZero() ? "" : ", and matched none in the last " + format(searched));
-    return Expressions.metric(selector)
-        .filter(_ -> selector.matchers().size() > 1)
+    Optional<String> narrowed =
+        selector.matchers().size() > 1 ? Expressions.metric(selector) : Optional.empty();
+    return narrowed
         .flatMap(metric -> mismatch(metric, selector))
         .map(detail -> new Cause(Reason.LABEL_MISMATCH, never + ": " + detail))
         .orElseGet(() -> new Cause(Reason.SERIES_MISSING, never));

@@ -34,10 +34,9 @@ record SimilarSeries(RuleSource source, RuleGroupSpec group, Instant at) {
             : new Cause(seen.reason(), "in the source " + own + ", " + seen.text());
     return beyondSource(selector, own, seen)
         .or(() ->
-            Expressions.metric(selector)
-                .filter(_ -> seen.reason() == Reason.SERIES_MISSING)
-                .flatMap(this::similarNames)
-                .map(cause::and))
+            seen.reason() == Reason.SERIES_MISSING
+                ? Expressions.metric(selector).flatMap(this::similarNames).map(cause::and)
+                : Optional.empty())
         .orElse(cause);
   }
 

@@ -130,15 +130,16 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
                 rules.stream()
                     .anyMatch(rule -> each.files().contains(SourceGroups.writtenFile(rule.file()))))
             .map(each -> new Cause(Reason.SOURCE_SILENT, "The " + silence(each)));
+    boolean runPerSource =
+        rules.stream().anyMatch(rule -> !SourceGroups.sourceIn(rule.file()).isEmpty());
     Stream<Cause> problems =
         report.problems().stream()
             .filter(each ->
-                matchers.stream()
-                    .allMatch(matcher ->
-                        matcher.name().equals(Labels.ALERT_NAME)
-                            || matcher.matches(each.example())))
-            .filter(
-                _ -> rules.stream().anyMatch(rule -> !SourceGroups.sourceIn(rule.file()).isEmpty()))
+                runPerSource
+                    && matchers.stream()
+                        .allMatch(matcher ->
+                            matcher.name().equals(Labels.ALERT_NAME)
+                                || matcher.matches(each.example())))
             .map(each -> new Cause(Reason.NOT_EVALUATED, each.text()));
     return Stream.concat(silent.limit(MAX_NOTES), problems.limit(MAX_NOTES)).toList();
   }

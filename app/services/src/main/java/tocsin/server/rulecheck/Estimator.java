@@ -303,10 +303,9 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
         bounds,
         paired.presence(),
         paired.why(),
-        left.fixed()
-            .filter(_ -> binary.right().type() == ValueType.SCALAR)
-            .map(fixed -> fixed.apply(operator, factor))
-            .filter(Bounds::isConstant));
+        binary.right().type() == ValueType.SCALAR
+            ? left.fixed().map(fixed -> fixed.apply(operator, factor)).filter(Bounds::isConstant)
+            : Optional.empty());
   }
 
   /// The presence of a result that needs both sides.

@@ -188,10 +188,10 @@ public final class LogicCheck {
         if (Expr.bare(binary.left()) instanceof Expr.NumberLiteral) {
           yield counter(binary.right());
         }
-        yield counter(binary.left())
-            .filter(_ ->
-                Expr.bare(binary.right()) instanceof Expr.NumberLiteral
-                    || counter(binary.right()).isPresent());
+        yield Expr.bare(binary.right()) instanceof Expr.NumberLiteral
+                || counter(binary.right()).isPresent()
+            ? counter(binary.left())
+            : Optional.empty();
       }
       default -> Optional.empty();
     };

@@ -77,7 +77,7 @@ public record TeamDocument(
 
   /// What it may read and route; empty for everything.
   public Optional<Scope> scope() {
-    return owner.filter(_ -> confined);
+    return confined ? owner : Optional.empty();
   }
 
   /// The size of all its texts.

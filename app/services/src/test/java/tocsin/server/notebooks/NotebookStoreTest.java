@@ -146,7 +146,7 @@ class NotebookStoreTest {
             Map.of("a", random.nextLong(3), "m" + random.nextInt(2), random.nextLong(3)),
             "",
             Instant.ofEpochSecond(random.nextInt(2)),
-            notebook("t" + random.nextInt(2)).filter(_ -> random.nextInt(4) > 0));
+            random.nextInt(4) > 0 ? notebook("t" + random.nextInt(2)) : Optional.empty());
     return new Versioned<>(List.of(revision), Stamp.of(random.nextInt(3), 0, "a"));
   }
 }

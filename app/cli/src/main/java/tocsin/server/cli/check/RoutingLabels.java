@@ -97,8 +97,9 @@ final class RoutingLabels {
                   .findFirst())
           .map(other -> "did you mean " + other + "?")
           .or(() ->
-              Optional.of("add it to the rules, unless your targets have it")
-                  .filter(_ -> USUALLY_SET.contains(label)))
+              USUALLY_SET.contains(label)
+                  ? Optional.of("add it to the rules, unless your targets have it")
+                  : Optional.empty())
           .ifPresent(correction ->
               add(at, "label-never-set", "no rule sets the label " + label + "; " + correction));
     }

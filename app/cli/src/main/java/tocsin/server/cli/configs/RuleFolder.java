@@ -98,9 +98,9 @@ final class RuleFolder {
       RuleVariables.unexpanded(parsed).ifPresent(each -> warnings.accept(file + ": " + each));
     }
     own.all().forEach(problems::add);
-    own.warnings().stream()
-        .filter(_ -> own.isEmpty() && documents.size() > 1)
-        .forEach(problems::add);
+    if (own.isEmpty() && documents.size() > 1) {
+      own.warnings().forEach(problems::add);
+    }
   }
 
   private void add(String namespace, YamlNode group, Problems own) {

@@ -83,9 +83,9 @@ record NotificationMatch(
   private static String describe(ExpectedNotification expected) {
     return Stream.of(
             expected.at().map(at -> "at " + DurationText.format(at)),
-            expected
-                .status()
-                .filter(_ -> expected.firing().isEmpty() && expected.resolved().isEmpty()),
+            expected.firing().isEmpty() && expected.resolved().isEmpty()
+                ? expected.status()
+                : Optional.<String>empty(),
             expected.groupLabels().map(Labels::toString),
             expected.firing().map(alerts -> "firing " + alerts),
             expected.resolved().map(alerts -> "resolved " + alerts))

@@ -51,9 +51,9 @@ final class SimulatedNotifier implements Notifier, FollowUp {
             .filter(each -> !(each instanceof Alarm))
             .toList();
     this.phone =
-        reporting.stream()
-            .min(Comparator.comparing(FollowUp::gap))
-            .filter(_ -> reporting.size() == receiver.integrations().size());
+        reporting.size() == receiver.integrations().size()
+            ? reporting.stream().min(Comparator.comparing(FollowUp::gap))
+            : Optional.empty();
     this.outages = all.stream().filter(each -> each.receiver().equals(receiver.name())).toList();
     this.loop = loop;
     this.start = loop.now();

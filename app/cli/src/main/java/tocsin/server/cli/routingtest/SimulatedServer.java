@@ -149,7 +149,7 @@ public final class SimulatedServer implements RuleTestRun.Onward, ServerRules {
   public SeriesSource attach(SeriesSource series) {
     var search = new Sources(series);
     Scopes teams = files.settings().scopes();
-    search.reloaded(Optional.of(teams.label()).filter(_ -> teams.enabled()));
+    search.reloaded(teams.enabled() ? Optional.of(teams.label()) : Optional.empty());
     sources = Optional.of(search);
     return new AttributedSeries(series, directory);
   }

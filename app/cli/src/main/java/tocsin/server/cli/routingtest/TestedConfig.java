@@ -37,9 +37,8 @@ public final class TestedConfig {
     }
     var ofServer = new Problems();
     this.server =
-        routing
-            .filter(_ -> file.tocsinConfig().isPresent())
-            .map(path ->
+        file.tocsinConfig().isPresent()
+            ? routing.map(path ->
                 ConfigFiles.readAll(
                     ConfigFiles.reader(features, this::onCall),
                     path,
@@ -47,12 +46,13 @@ public final class TestedConfig {
                     file.tocsinConfig(),
                     List.of(),
                     parser,
-                    ofServer));
+                    ofServer))
+            : Optional.empty();
     ofServer.recovered().forEach(problems::recover);
     this.routingOnly =
-        routing
-            .filter(_ -> file.tocsinConfig().isEmpty())
-            .map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline());
+        file.tocsinConfig().isEmpty()
+            ? routing.map(path -> ConfigFiles.read(path, ConfigFiles.text(path)).pipeline())
+            : Optional.empty();
   }
 
   private Optional<List<String>> onCall(String schedule) {

@@ -82,8 +82,9 @@ final class LastValidObjects {
     try {
       JsonNode object = Json.MAPPER.readTree(Files.readString(file(ref)));
       ObjectRef old = ObjectKind.ROUTES.ref(object);
-      return Optional.of(object)
-          .filter(_ -> old.uid().equals(ref.uid()) && old.generation() < ref.generation());
+      return old.uid().equals(ref.uid()) && old.generation() < ref.generation()
+          ? Optional.of(object)
+          : Optional.empty();
     } catch (IOException e) {
       log.println("The last valid version of " + ref.id() + " cannot be read: " + e);
       return Optional.empty();

@@ -61,7 +61,7 @@ final class RouteTrace {
       }
       if (failing.isEmpty()) {
         hasMatchingChild = true;
-        stop = stop.or(() -> Optional.of(below).filter(_ -> !child.continues()));
+        stop = stop.or(() -> child.continues() ? Optional.empty() : Optional.of(below));
       }
     }
     if (matched.contains(path.route())) {

@@ -88,7 +88,8 @@ public final class RoutingChanges {
     String matchers =
         item.matchers().stream().map(Matcher::toString).collect(joining(",", "{", "}"));
     Labels labels = MARK.with(TYPE, item.type().name()).with(NAME, ShortForms.cut(item.name()));
-    return Optional.of(
+    return matchers.length() <= MAX_MATCHER_CHARS
+        ? Optional.of(
             new Event(
                 at,
                 Event.Kind.REFUSED,
@@ -100,7 +101,7 @@ public final class RoutingChanges {
                 "",
                 new Detail.Quote(item.text() + " " + change),
                 new EventData.Failure(Reason.CONFIG_CHANGED.code(), matchers)))
-        .filter(_ -> matchers.length() <= MAX_MATCHER_CHARS);
+        : Optional.empty();
   }
 
   /// Whether an event is an edit of a rule or the routing, and so no rejection.

@@ -220,7 +220,9 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
                 each.kind() == Event.Kind.GROUPED && each.group().equals(send.event().group()))
             .toList();
     Optional<Event> joined =
-        joins.stream().findFirst().filter(_ -> !wasFlushedBefore(send, joins.getLast()));
+        joins.isEmpty() || wasFlushedBefore(send, joins.getLast())
+            ? Optional.empty()
+            : Optional.of(joins.getFirst());
     if (send.reason() == Trigger.NEW_ALERTS) {
       return "the alert was new in a group that had been notified, so it waited for "
           + setting(send, "group_interval", Route::groupInterval);
@@ -304,11 +306,12 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
   private Optional<Event> lastMuting(Send send) {
     // Routes with equal matchers share a group key, and one may be muted while the other sends.
     Optional<String> receiver = routesOf(send).findFirst().map(Route::receiver);
-    return send.last(each ->
+    return send.previous().isEmpty() || !isOfOthers(send)
+        ? send.last(each ->
             each.kind().isMuting()
                 && each.group().equals(send.event().group())
                 && receiver.map(each.receiver()::equals).orElse(true))
-        .filter(_ -> send.previous().isEmpty() || !isOfOthers(send));
+        : Optional.empty();
   }
 
   private Optional<String> unmuted(Send send) {
@@ -352,18 +355,21 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
   }
 
   private Optional<String> unacknowledged(Send send) {
+    if (send.previous().isEmpty() ? send.step().isEmpty() : isOfOthers(send)) {
+      return Optional.empty();
+    }
     return send.last(SendTrace::isAcknowledgement)
-        .filter(_ -> send.previous().isEmpty() ? !send.step().isEmpty() : !isOfOthers(send))
-        .flatMap(last ->
-            last.data() instanceof EventData.Acknowledged(Instant until)
-                ? Optional.of("its acknowledgement expired at " + time(until))
-                    .filter(_ -> !until.isAfter(send.event().at()))
-                : Optional.of(
-                        "its acknowledgement was withdrawn "
-                            + last.detail()
-                            + " at "
-                            + time(last.at()))
-                    .filter(_ -> last.kind() == Event.Kind.UNACKNOWLEDGED));
+        .flatMap(last -> {
+          if (last.data() instanceof EventData.Acknowledged(Instant until)) {
+            return until.isAfter(send.event().at())
+                ? Optional.empty()
+                : Optional.of("its acknowledgement expired at " + time(until));
+          }
+          return last.kind() == Event.Kind.UNACKNOWLEDGED
+              ? Optional.of(
+                  "its acknowledgement was withdrawn " + last.detail() + " at " + time(last.at()))
+              : Optional.empty();
+        });
   }
 
   private Optional<String> handoff(Send send) {
@@ -455,9 +461,11 @@ record SendTrace(PathTracer tracer, TracedAlert alert, List<RoutePath> routes, L
   private Optional<String> regrouped(Send send) {
     List<Event> joins =
         alert.latest().stream().filter(each -> each.kind() == Event.Kind.GROUPED).toList();
+    if (send.previous().isPresent()) {
+      return Optional.empty();
+    }
     return routesOf(send)
         .findFirst()
-        .filter(_ -> send.previous().isEmpty())
         .flatMap(route -> joins.stream().filter(each -> alert.isOn(route, each)).findFirst())
         .filter(joined ->
             joins.stream()

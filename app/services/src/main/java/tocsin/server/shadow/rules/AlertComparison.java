@@ -268,7 +268,7 @@ final class AlertComparison {
       Optional<Cause> timers = Definitions.timers(ours, theirs);
       if (pair.theirs().isEmpty() || pair.ours().isEmpty()) {
         Cause cause = round.diagnose(ours, theirs, core, at);
-        return timers.filter(_ -> cause.reason() == Reason.TIMING).or(() -> Optional.of(cause));
+        return Optional.of(cause.reason() == Reason.TIMING ? timers.orElse(cause) : cause);
       }
       // Both have it, so what matters is why one side began later.
       Instant own = pair.ours().getFirst().activeAt();

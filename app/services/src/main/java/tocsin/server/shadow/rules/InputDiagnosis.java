@@ -134,12 +134,13 @@ final class InputDiagnosis {
     long ours = count(storage, selector);
     long theirs = count(server.storage(), selector);
     if (Math.max(ours, theirs) > MAX_SERIES) {
-      return Optional.of(
+      return ours < theirs
+          ? Optional.of(
               new Cause(
                   Reason.SERIES_NOT_RECEIVED,
                   "%s selects %d series in Tocsin, and %d in the server."
                       .formatted(selector, ours, theirs)))
-          .filter(_ -> ours < theirs);
+          : Optional.empty();
     }
     // The sides may see a series begin and end up to an interval apart.
     List<Series> own = storage.query(recent(selector), at);
@@ -182,9 +183,9 @@ final class InputDiagnosis {
     Map<Labels, Series> ours = byLabels(own);
     Map<Labels, Series> theirs = byLabels(server.storage().query(range, at));
     Optional<Cause> cause =
-        externalMatcher(matchers)
-            .filter(_ -> !ours.keySet().equals(theirs.keySet()))
-            .or(() -> recordedTwice(own));
+        ours.keySet().equals(theirs.keySet())
+            ? recordedTwice(own)
+            : externalMatcher(matchers).or(() -> recordedTwice(own));
     if (cause.isPresent()) {
       return cause;
     }
@@ -356,8 +357,9 @@ final class InputDiagnosis {
   /// Compares the samples of a series that both sides have.
   private Optional<Cause> samples(Series ours, Series theirs, Duration reach) {
     if (isRecorded(theirs.labels())) {
-      return Optional.of(inputRule(theirs.labels()))
-          .filter(_ -> round.isRecordedDifferently(name(theirs.labels()), rule));
+      return round.isRecordedDifferently(name(theirs.labels()), rule)
+          ? Optional.of(inputRule(theirs.labels()))
+          : Optional.empty();
     }
     NavigableMap<Long, Double> due = theirs.points().headMap(round.settled().toEpochMilli(), true);
     long newest = ours.points().lastKey();

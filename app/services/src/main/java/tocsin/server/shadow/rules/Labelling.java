@@ -22,9 +22,10 @@ public record Labelling(
   /// Reads a `prometheus.yml` as the status API prints it; empty if that fails.
   static Optional<Labelling> ofPrometheus(String yaml) {
     var problems = new Problems();
-    return YamlReader.read("prometheus.yml", yaml, problems)
-        .map(top -> read(Fields.of(top, problems)))
-        .filter(_ -> problems.isEmpty());
+    var read =
+        YamlReader.read("prometheus.yml", yaml, problems)
+            .map(top -> read(Fields.of(top, problems)));
+    return problems.isEmpty() ? read : Optional.empty();
   }
 
   private static Labelling read(Fields top) {

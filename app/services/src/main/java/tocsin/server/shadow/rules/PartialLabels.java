@@ -35,8 +35,12 @@ final class PartialLabels {
     boolean isDecided = terms.sources().stream().allMatch(name -> isKnown(labels, name));
     return switch (terms.action()) {
       case LABELMAP, LABELDROP, LABELKEEP -> step.apply(labels);
-      case KEEP ->
-          isDecided ? step.apply(labels) : Optional.of(labels).filter(_ -> mayMatch(terms, labels));
+      case KEEP -> {
+        if (isDecided) {
+          yield step.apply(labels);
+        }
+        yield mayMatch(terms, labels) ? Optional.of(labels) : Optional.empty();
+      }
       case DROP ->
           isDecided || step.apply(withSources(terms, labels)).isEmpty()
               ? step.apply(labels)

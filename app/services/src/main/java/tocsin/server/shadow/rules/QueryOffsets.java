@@ -150,8 +150,9 @@ final class QueryOffsets {
     Duration own = round.local().queryOffset(ours.group().spec());
     Optional<Duration> shown = theirs.rule().group().offset();
     if (shown.isPresent()) {
-      return differs(own, DurationText.format(shown.get()), round)
-          .filter(_ -> !own.equals(shown.get()));
+      return own.equals(shown.get())
+          ? Optional.empty()
+          : differs(own, DurationText.format(shown.get()), round);
     }
     Optional<Duration> measured =
         Optional.ofNullable(groups.get(Group.of(theirs))).flatMap(Measured::offset);

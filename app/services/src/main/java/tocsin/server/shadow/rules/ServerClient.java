@@ -79,10 +79,11 @@ public record ServerClient(ShadowRules.Server settings, HttpSender sender) {
 
   private static Optional<Duration> defaultOffset(String config) {
     var problems = new Problems();
-    return YamlReader.read("prometheus.yml", config, problems)
-        .flatMap(top -> Fields.of(top, problems).fields("global"))
-        .map(global -> global.duration("rule_query_offset").orElse(Duration.ZERO))
-        .filter(_ -> problems.isEmpty());
+    Optional<Duration> offset =
+        YamlReader.read("prometheus.yml", config, problems)
+            .flatMap(top -> Fields.of(top, problems).fields("global"))
+            .map(global -> global.duration("rule_query_offset").orElse(Duration.ZERO));
+    return problems.isEmpty() ? offset : Optional.empty();
   }
 
   private static Server.Rule rule(JsonNode group, JsonNode rule) {
