@@ -330,7 +330,8 @@ final class HttpScenario {
     member.set("group", encode(explanation.at("/routes/0/groupKey").asText()));
     member.await(OWN + "/receivers", "lastSuccess", "lastError", "pausedUntil");
     member.set("entry", member.await(OWN + "/outbox?state=dead", "\"id\"").at("/0/id").asText());
-    member.await(OWN + "/history", "\"place\"");
+    // Only some events have these fields. The later requests for the history rely on them too.
+    member.await(OWN + "/history", "\"place\":", "\"code\":", "\"firing\":[", "\"resolved\":[");
     member.get(
         OWN + "/outbox/{entry}", OWN + "/history/alerts", OWN + "/template/data?group={group}");
     member.call("POST " + OWN + "/template/render?group={group}", "text/plain", "{{ .Status }}");
