@@ -37,7 +37,6 @@ import tocsin.oncall.Page;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.oncall.Rosters;
 import tocsin.outbox.DeliveryPolicies;
-import tocsin.outbox.DeliveryPolicy.Escalation;
 import tocsin.replica.ReplicatedMap;
 
 /// Finds alerts that were not acknowledged in time. Confined to the loop of its map.
@@ -88,7 +87,8 @@ public final class Escalations {
     @Nullable Timer timer;
   }
 
-  /// @param silencedSince whether a silence has matched an alert at any time from an instant on
+  /// @param mutedSince whether a silence or an inhibitor has matched an alert at any time from an
+  ///   instant on
   public Escalations(
       ReplicatedMap<IncidentKey, Incident> map,
       Acknowledgements acks,
@@ -96,11 +96,11 @@ public final class Escalations {
       ReceiverGraph reach,
       EventLoop loop,
       ClusterView peers,
-      BiPredicate<Alert, Instant> silencedSince) {
+      BiPredicate<Alert, Instant> mutedSince) {
     this.reach = reach;
     this.acks = acks;
     this.loop = loop;
-    this.timers = new StepTimers(map, acks, loop, peers, silencedSince, this::arm);
+    this.timers = new StepTimers(map, acks, loop, peers, mutedSince, this::arm);
     acks.listen((alert, _) -> note(changedAlerts, alert));
     rosters.listen(schedule -> note(changedSchedules, schedule));
   }
@@ -220,13 +220,6 @@ public final class Escalations {
   /// the loop.
   public Function<Alert, List<Page>> duePages(String group, String receiver) {
     return duePages(new IncidentKey(group, receiver));
-  }
-
-  /// The steps of a receiver to other fixed receivers, earliest first.
-  public List<Escalation> of(String receiver) {
-    var steps = new ArrayList<>(terms.of(receiver).escalations());
-    steps.removeIf(step -> step.receiver().equals(receiver));
-    return steps;
   }
 
   /// Whether a receiver has steps, or falls back to one that consists of steps.

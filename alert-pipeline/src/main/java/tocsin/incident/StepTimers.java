@@ -39,7 +39,7 @@ final class StepTimers {
   private final Acknowledgements acks;
   private final EventLoop loop;
   private final ClusterView peers;
-  private final BiPredicate<Alert, Instant> silencedSince;
+  private final BiPredicate<Alert, Instant> mutedSince;
   private final Consumer<IncidentKey> listener;
 
   /// The groups that had a timer for an alert at the last reload, until the alert is flushed.
@@ -59,13 +59,13 @@ final class StepTimers {
       Acknowledgements acks,
       EventLoop loop,
       ClusterView peers,
-      BiPredicate<Alert, Instant> silencedSince,
+      BiPredicate<Alert, Instant> mutedSince,
       Consumer<IncidentKey> listener) {
     this.map = map;
     this.acks = acks;
     this.loop = loop;
     this.peers = peers;
-    this.silencedSince = silencedSince;
+    this.mutedSince = mutedSince;
     this.listener = listener;
     map.watch(this::changed);
   }
@@ -216,14 +216,14 @@ final class StepTimers {
         .ifPresent(known -> map.put(key, known.without(alerts)));
   }
 
-  /// Of two starts of an alert, the earlier is right, unless a silence has stopped it. The newest
+  /// Of two starts of an alert, the earlier is right, unless a mute has stopped it. The newest
   /// write wins the merge, so a member that knows the other start writes it back: an earlier one at
   /// any time, and a later one when it meets its peers again.
   private void changed(IncidentKey key, Optional<Incident> before, Optional<Incident> after) {
     var rivals = new HashMap<>(before.orElse(Incident.NEW).since());
     Map<Fingerprint, Instant> written = after.orElse(Incident.NEW).since();
     rivals.entrySet().removeIf(own -> !isRival(own.getKey(), own.getValue(), written));
-    // A member that has been down may have missed an inhibition too.
+    // A member that has been down may have missed a mute of which no record is left.
     if (rivals.isEmpty() || !isOpen) {
       listener.accept(key);
     } else {
@@ -237,7 +237,7 @@ final class StepTimers {
         && hasStartedBy(id, Instants.earlier(own, other));
   }
 
-  /// Waits for the state of the peers, whose silences may arrive after their timers.
+  /// Waits for the state of the peers, whose silences and inhibitors may arrive after their timers.
   private void choose(IncidentKey key, Map<Fingerprint, Instant> rivals) {
     if (!peers.isInformed()) {
       loop.after(PUNCTUAL, () -> choose(key, rivals));
@@ -248,8 +248,7 @@ final class StepTimers {
     since.replaceAll((id, stored) -> {
       Instant rival = rivals.getOrDefault(id, stored);
       Instant earlier = Instants.earlier(stored, rival);
-      boolean stopped =
-          acks.alert(id).filter(each -> silencedSince.test(each, earlier)).isPresent();
+      boolean stopped = acks.alert(id).filter(each -> mutedSince.test(each, earlier)).isPresent();
       return stopped ? Instants.later(stored, rival) : earlier;
     });
     if (since.equals(incident.since())) {

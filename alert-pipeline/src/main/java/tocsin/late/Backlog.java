@@ -469,7 +469,7 @@ final class Backlog implements AlertStore.Listener {
     return pastOfStep;
   }
 
-  private PastMuting readPast() {
+  PastMuting readPast() {
     BacklogRouting routing = dependencies.routing().get();
     return new PastMuting(
         routing.inhibitRules(),

@@ -228,6 +228,11 @@ public final class LateAlerts {
     backlog().rewound(incidents);
   }
 
+  /// Whether a silence or an inhibitor has matched an alert at any time between two instants.
+  public boolean wasMuted(Alert alert, Instant from, Instant to) {
+    return backlog().readPast().wasMuted(alert, from, to);
+  }
+
   public boolean isHeld(Alert stored) {
     return holds.isHeld(stored);
   }

@@ -175,7 +175,7 @@ public final class AlertPipeline {
             newReach(),
             loop,
             dependencies.peers(),
-            (alert, since) -> !silences.during(alert.labels(), since, loop.now()).isEmpty());
+            this::wasMutedSince);
     responders =
         new Responders(
             new Responders.Dependencies(
@@ -851,5 +851,9 @@ public final class AlertPipeline {
   /// The lifetime of an alert that is posted without an end time.
   public Duration resolveTimeout() {
     return config.resolveTimeout();
+  }
+
+  private boolean wasMutedSince(Alert alert, Instant since) {
+    return late.wasMuted(alert, since, loop.now());
   }
 }

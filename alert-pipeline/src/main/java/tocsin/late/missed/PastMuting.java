@@ -100,6 +100,12 @@ public final class PastMuting {
     return Period.of(ended).isWithdrawn() && inhibitions(ended).findAny().isPresent();
   }
 
+  /// Whether a silence or an inhibitor has matched an alert at any time between two instants.
+  public boolean wasMuted(Alert alert, Instant from, Instant to) {
+    return from.isBefore(to)
+        && !stretches(new Alert(alert.labels(), Labels.EMPTY, from, to, to, "", false)).isEmpty();
+  }
+
   private List<Muted> stretches(Alert incident) {
     return Stream.concat(inhibitions(incident), silences(incident)).toList();
   }

@@ -22,6 +22,7 @@ final class PartitionedStepsTest {
   private static final String ROUTES =
       """
       route: {receiver: pager, group_by: [alertname], group_wait: 10s, group_interval: 30s}
+      inhibit_rules: [{source_matchers: [n=cause], target_matchers: [n=1]}]
       receivers:
         - {name: pager, webhook_configs: [{url: 'http://pager'}]}
         - {name: lead, webhook_configs: [{url: 'http://lead'}]}
@@ -68,6 +69,25 @@ final class PartitionedStepsTest {
     passUntil(6);
     cluster.heal();
     passUntil(14);
+    assertThat(escalated).containsExactly(13L);
+  }
+
+  @Test
+  void aMemberThatMissedAnInhibitionBringsNoStepForward() {
+    fire("a", "1");
+    passUntil(1);
+    cluster.isolate("c");
+    passUntil(2);
+    Labels cause = Labels.of("alertname", "Cause", "n", "cause");
+    var _ =
+        cluster
+            .live()
+            .get("a")
+            .post(now -> new Alert(cause, Labels.EMPTY, now, now.plusSeconds(60), now, "", false));
+    passUntil(6);
+    cluster.heal();
+    passUntil(14);
+
     assertThat(escalated).containsExactly(13L);
   }
 
