@@ -178,4 +178,17 @@ class StorageOutageTest {
     assertThat(world.evaluated.getFirst()).startsWith("load");
     assertThat(world.evaluated).contains("copy 0");
   }
+
+  /// A known limit. Fresh samples prove nothing: each queue of vmagent retries its own old block,
+  /// while another has already delivered all newer ones.
+  @Test
+  void freshSamplesDoNotEndTheWait() {
+    outage(600);
+    world.result("load", NODE, 1);
+    int before = recorded().size();
+    pass(85);
+    assertThat(recorded()).hasSize(before);
+    pass(35);
+    assertCaughtUp(26);
+  }
 }

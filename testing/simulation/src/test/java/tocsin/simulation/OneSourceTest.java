@@ -287,4 +287,55 @@ final class OneSourceTest {
     reload(own, RULES);
     assertThatNothingFlapped();
   }
+
+  /// A known limit: remote write does not say whether a label is the server's or its targets'.
+  @Test
+  void aLabelThatAllTargetsShareIsAddedToASum() {
+    addTargets(Labels.of("team", "web"), "web-1", "web-2");
+    begin("{}");
+    assertThat(last.get("Sum").labels().get("team")).isEqualTo("web");
+  }
+
+  @Test
+  void externalLabelsKeepASharedLabelOffASum() {
+    addTargets(EU.with("team", "web"), "web-1", "web-2");
+    begin("{external_labels: {cluster: eu}}");
+    assertThat(last.get("Sum").labels().has("team")).isFalse();
+  }
+
+  /// A known limit: with two servers no label is constant, so nothing marks theirs as copies.
+  @Test
+  void whatTwoServersRecordTooCountsAgain() {
+    Labels us = Labels.of("cluster", "us");
+    addTargets(EU, "web-1");
+    addTargets(us, "web-2");
+    begin("{}");
+    for (Labels server : List.of(EU, us)) {
+      recorded.put(server.with("__name__", "job:queue:sum").with("job", "web"), 1.0);
+    }
+    pass(3);
+    assertThat(news).contains("+Twice");
+  }
+
+  /// A known limit: an Alertmanager knows no state between firing and resolved, so the alert goes
+  /// on inhibiting there.
+  @Test
+  void anExternalAlertmanagerGetsAHeldAlertAsFiring() {
+    var posted = new ArrayList<Alert>();
+    cluster.setup.alertmanagers = posted::addAll;
+    String own = "alerting: {alertmanagers: [{static_configs: [{targets: [am]}]}]}";
+    addTargets(EU, "web-1", "web-2");
+    begin(own);
+    reload(
+        own, RULES + "  - {alert: Recent, expr: 'max_over_time(queue{instance=\"web-1\"}[1m])'}");
+    pass(1);
+    targets.removeFirst();
+    pass(2);
+    posted.clear();
+    pass(2);
+    assertThat(posted)
+        .filteredOn(alert -> alert.name().equals("Recent"))
+        .isNotEmpty()
+        .noneMatch(alert -> alert.isResolved(cluster.time.now()));
+  }
 }
