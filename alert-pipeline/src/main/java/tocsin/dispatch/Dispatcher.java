@@ -598,11 +598,6 @@ public final class Dispatcher implements AlertStore.Listener {
     return new Snapshot(group.key(), group.route(), group.labels(), alerts, group.state());
   }
 
-  /// All groups that hold alerts.
-  public List<Snapshot> groups() {
-    return groups(_ -> true);
-  }
-
   /// All groups, each with only the alerts that pass a test.
   public List<Snapshot> groups(Predicate<Tracked> test) {
     var all = new ArrayList<Snapshot>(groups.size());

@@ -1,10 +1,7 @@
 package tocsin.nflog;
 
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -108,11 +105,5 @@ public record LogEntry(
 
   LogEntry until(Instant end) {
     return new LogEntry(at, firing, resolved, needsResolution, receiverData, end);
-  }
-
-  static List<Fingerprint> sorted(Set<Fingerprint> ids) {
-    var sorted = new ArrayList<>(ids);
-    Collections.sort(sorted);
-    return sorted;
   }
 }

@@ -39,7 +39,6 @@ import tocsin.notify.delivery.RetryState;
 import tocsin.notify.delivery.SendFailure;
 import tocsin.notify.plan.Plan;
 import tocsin.outbox.DeliveryPolicies;
-import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.IntegrationId;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
@@ -618,11 +617,6 @@ public final class Notifications {
       return ofTeamLimit;
     }
     return Optional.of(runner.state().text());
-  }
-
-  /// The fallback of a receiver.
-  public Optional<DeliveryPolicy.Fallback> fallback(String receiver) {
-    return targets.fallback(receiver);
   }
 
   /// The health and queue of every integration.

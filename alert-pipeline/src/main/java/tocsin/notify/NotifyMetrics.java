@@ -25,11 +25,6 @@ public final class NotifyMetrics {
   private final Counter overflow;
   private final Counter inMinority;
 
-  /// Registers the metrics.
-  public NotifyMetrics(PrometheusRegistry registry) {
-    this(registry, false);
-  }
-
   NotifyMetrics(PrometheusRegistry registry, boolean namesReceivers) {
     this.namesReceivers = namesReceivers;
     String[] names = labels(INTEGRATION, RECEIVER);

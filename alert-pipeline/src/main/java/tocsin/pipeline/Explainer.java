@@ -87,7 +87,15 @@ final class Explainer {
     }
   }
 
-  private static final String NOT_ESCALATED = "Not escalated: ";
+  /// When a fallback or a step is used, or why it is not.
+  ///
+  /// @param isStopped whether its step will not come
+  private record Condition(String text, boolean isStopped) {
+    static Condition stopped(String cause) {
+      return new Condition("Not escalated: " + cause, true);
+    }
+  }
+
   private static final String NO_STEP_APPLIES =
       "the matchers or time intervals of its step leave the alert out";
 
@@ -251,7 +259,9 @@ final class Explainer {
             String condition =
                 "Fallback: used only if %s cannot be notified for %s"
                     .formatted(primary, DurationText.format(fallback.after()));
-            explained.addAll(integrations(group, fallback.receiver(), Optional.of(condition)));
+            explained.addAll(
+                integrations(
+                    group, fallback.receiver(), Optional.of(new Condition(condition, false))));
           }
         });
     first.forEach((receiver, page) -> {
@@ -260,10 +270,10 @@ final class Explainer {
           && !page.first().isAfter(now)) {
         statuses.add(DeliveryStatus.noIntegrations(receiver).and(page.describe(primary)));
       }
-      String condition =
+      Condition condition =
           group.muted().isEmpty()
               ? escalation(page, primary, start.isPresent())
-              : NOT_ESCALATED + group.muted().text();
+              : Condition.stopped(group.muted().text());
       explained.addAll(
           integrations(
               group, receiver, Optional.of(condition), status -> withGap(status, page, primary)));
@@ -273,10 +283,10 @@ final class Explainer {
     for (String receiver : earlier) {
       if (ofAnyAlert.contains(receiver) && reach.kindOf(alert.labels()).isPresent()) {
         explained.addAll(
-            integrations(group, receiver, Optional.of(NOT_ESCALATED + NO_STEP_APPLIES)));
+            integrations(group, receiver, Optional.of(Condition.stopped(NO_STEP_APPLIES))));
       } else if (wasNotified(group, receiver)) {
         explained.addAll(
-            integrations(group, receiver, Optional.of(NOT_ESCALATED + "no longer on call")));
+            integrations(group, receiver, Optional.of(Condition.stopped("no longer on call"))));
       }
     }
     return explained;
@@ -302,7 +312,7 @@ final class Explainer {
         .anyMatch(last -> last.asFiring() || last.asResolved());
   }
 
-  private String escalation(Page page, String primary, boolean started) {
+  private Condition escalation(Page page, String primary, boolean started) {
     String when =
         started
             ? "at " + time(page.first())
@@ -311,8 +321,8 @@ final class Explainer {
                 + primary;
     String why = page.cause() instanceof Page.Named ? "" : ": " + page.describe(primary);
     return acknowledgement()
-        .map(text -> NOT_ESCALATED + text)
-        .orElse("Will escalate " + when + " unless acknowledged" + why);
+        .map(Condition::stopped)
+        .orElse(new Condition("Will escalate " + when + " unless acknowledged" + why, false));
   }
 
   private List<Integration> integrationsOf(String receiver) {
@@ -324,14 +334,14 @@ final class Explainer {
 
   /// @param condition when a fallback or escalation is used; empty for the route's own receiver
   private List<Explanation.IntegrationStatus> integrations(
-      Membership group, String receiver, Optional<String> condition) {
+      Membership group, String receiver, Optional<Condition> condition) {
     return integrations(group, receiver, condition, status -> status);
   }
 
   private List<Explanation.IntegrationStatus> integrations(
       Membership group,
       String receiver,
-      Optional<String> condition,
+      Optional<Condition> condition,
       UnaryOperator<DeliveryStatus> refine) {
     var explained = new ArrayList<Explanation.IntegrationStatus>();
     for (Integration integration : integrationsOf(receiver)) {
@@ -366,14 +376,14 @@ final class Explainer {
   }
 
   private Optional<DeliveryStatus> unused(
-      Optional<String> condition, Optional<LastNotification> last) {
+      Optional<Condition> condition, Optional<LastNotification> last) {
     return last.filter(sent -> sent.asFiring() || isCurrent(sent)).isEmpty()
-        ? condition.map(text ->
+        ? condition.map(unmet ->
             new DeliveryStatus(
                 Rank.UNUSED,
-                alert.isResolved(now) ? "Not needed: the alert has resolved" : text,
+                alert.isResolved(now) ? "Not needed: the alert has resolved" : unmet.text(),
                 "",
-                acknowledgement().isPresent() && text.startsWith(NOT_ESCALATED)
+                acknowledgement().isPresent() && unmet.isStopped()
                     ? Reason.ACKNOWLEDGED
                     : Reason.NOT_NEEDED))
         : Optional.empty();

@@ -30,10 +30,6 @@ import tocsin.replica.Versioned;
 
 /// The replicated maps of a member. Thread-safe; each map belongs to the loop that opened it.
 public final class Mesh implements Replication, AutoCloseable {
-  /// The capability to announce on the links: acknowledgements of a contended map carry the entries
-  /// that won against the write.
-  public static final String CONFLICT_REPLIES = "conflict-replies";
-
   /// The capability to announce on the links: a peer can pull the entries that it lacks, and so
   /// learns when it has them all.
   public static final String REPAIR_ROUNDS = "repair-rounds";

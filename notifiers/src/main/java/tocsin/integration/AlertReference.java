@@ -88,8 +88,7 @@ public sealed interface AlertReference {
   }
 
   /// Alerts by fingerprint, unless they have started again since the message. That time follows the
-  /// fingerprints after a marker. Members of 0.7.0 take both for alerts that do not exist, and
-  /// their own links have no time.
+  /// fingerprints after a marker. A link in an old message may have no time.
   record Listed(Set<Fingerprint> alerts, long newestStartMillis) implements AlertReference {
     private static final long MARKER = -1;
 

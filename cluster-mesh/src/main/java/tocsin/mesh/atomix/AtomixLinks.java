@@ -52,15 +52,6 @@ public final class AtomixLinks implements Links, AutoCloseable {
     this.formerAddresses = new FormerAddresses(settings.lastAddress());
   }
 
-  /// Joins the cluster. Peers are discovered in the background.
-  ///
-  /// @param refusals called with the reason for each rejected connection or message
-  /// @throws MeshException if this member cannot listen
-  public static AtomixLinks join(Consumer<String> refusals, AtomixSettings settings)
-      throws MeshException, InterruptedException {
-    return join(refusals, settings, Set.of());
-  }
-
   /// Joins, and announces the optional protocol features that this member implements.
   ///
   /// @param capabilities names of lower-case letters, digits, dots and hyphens; see

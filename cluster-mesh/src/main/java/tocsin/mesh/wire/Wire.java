@@ -269,11 +269,6 @@ public final class Wire {
     });
   }
 
-  /// Replaces a connection that may be stuck.
-  public void renew(String to, Lane lane) {
-    lines.renew(to, lane);
-  }
-
   /// Replaces a connection unless the peer's network thread answers on it in time. A peer that is
   /// only slow keeps its connection, since a handshake would slow it further.
   public void renewIfSilent(String to, Lane lane, Duration timeout) {

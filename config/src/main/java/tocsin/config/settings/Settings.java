@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import tocsin.alertmanagers.Alerting;
@@ -18,6 +19,7 @@ import tocsin.problem.ProblemSettings;
 import tocsin.rules.RuleSettings.Operation;
 import tocsin.silence.SilenceSettings;
 import tocsin.yaml.Fields;
+import tocsin.yaml.Lookups;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
@@ -157,5 +159,21 @@ public record Settings(
         scopes,
         teamAccess,
         document);
+  }
+
+  /// The top-level keys, as the reader asks for them.
+  public static Set<String> sections() {
+    var keys = new TreeSet<String>();
+    var lookups =
+        new Lookups() {
+          @Override
+          public void read(String path, String key, Shape shape) {
+            if (path.isEmpty()) {
+              keys.add(key);
+            }
+          }
+        };
+    var _ = read(Path.of("tocsin.yml"), "{}", new Problems(lookups));
+    return keys;
   }
 }

@@ -73,10 +73,6 @@ public record Authentication(
 
   /// An entry of `bearer_tokens`.
   public record BearerToken(String name, Secret token, Role role, Optional<Scope> scope) {
-    /// A token without a scope.
-    public BearerToken(String name, Secret token, Role role) {
-      this(name, token, role, Optional.empty());
-    }
 
     /// What the token allows.
     public Grant grant() {
@@ -117,10 +113,6 @@ public record Authentication(
       Optional<Role> defaultRole,
       Map<String, Scope> scopes,
       Optional<Scope> defaultScope) {
-    /// A mapping without scopes.
-    public RoleMapping(Map<String, Role> groups, Optional<Role> defaultRole) {
-      this(groups, defaultRole, Map.of(), Optional.empty());
-    }
 
     /// The grants of a user's groups, or else the default. There are none without access.
     public List<Grant> grantsOf(Collection<String> memberships) {

@@ -10,11 +10,6 @@ public record Fingerprint(long bits) implements Comparable<Fingerprint> {
   private static final long OFFSET = 0xcbf29ce484222325L;
   private static final long PRIME = 0x100000001b3L;
 
-  /// The fingerprint of a label set.
-  public static Fingerprint of(Labels labels) {
-    return labels.fingerprint();
-  }
-
   static long bitsOf(Labels labels) {
     long hash = OFFSET;
     for (int i = 0; i < labels.size(); i++) {

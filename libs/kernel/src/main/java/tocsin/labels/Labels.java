@@ -89,15 +89,6 @@ public final class Labels implements Comparable<Labels> {
     return sortedPairs.length == 0 ? EMPTY : new Labels(sortedPairs);
   }
 
-  /// Like [#ofSorted(String\[\])], with a precomputed fingerprint, or 0 if it is unknown.
-  public static Labels ofSorted(String[] sortedPairs, long fingerprint) {
-    Labels labels = ofSorted(sortedPairs);
-    if (!labels.isEmpty()) {
-      labels.fingerprint = fingerprint;
-    }
-    return labels;
-  }
-
   /// The number of labels.
   public int size() {
     return pairs.length / 2;

@@ -168,8 +168,4 @@ public final class GoTemplates implements Templates {
       throw new TemplateException(e.getMessage());
     }
   }
-
-  Functions functions() {
-    return functions;
-  }
 }

@@ -11,11 +11,6 @@ public interface RemoteSource extends SeriesSource {
     return false;
   }
 
-  /// Marks a source as remote.
-  static RemoteSource of(SeriesSource source) {
-    return of(source, false);
-  }
-
   /// Marks a source as remote, and says whether it is one tenant's.
   static RemoteSource of(SeriesSource source, boolean tenant) {
     return new RemoteSource() {

@@ -41,14 +41,6 @@ public final class WindowedExpressions implements Expressions {
   private final Set<String> written;
   private final long endMillis;
 
-  /// Creates the compiler.
-  ///
-  /// @param written the metric names that replayed rules record
-  /// @param endMillis the latest evaluation time
-  public WindowedExpressions(Engine engine, Set<String> written, long endMillis) {
-    this(engine, engine.source(), written, endMillis, Engine.Limits.SERVER.plans());
-  }
-
   /// @param history the stored samples among those that the engine reads
   WindowedExpressions(
       Engine engine,

@@ -56,10 +56,6 @@ public record BlockMeta(String ulid, long minTime, long maxTime, Stats stats, Or
   /// The counts of a block's contents.
   public record Stats(long samples, long series, long chunks, long tombstones) {}
 
-  boolean overlaps(BlockMeta other) {
-    return minTime < other.maxTime && other.minTime < maxTime;
-  }
-
   /// Reads `meta.json` from a block's directory.
   public static BlockMeta read(Path block) throws IOException {
     Path file = block.resolve("meta.json");

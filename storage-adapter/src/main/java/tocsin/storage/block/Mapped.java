@@ -61,11 +61,6 @@ final class Mapped {
     return bytes.get(INT, at);
   }
 
-  long u64(long at) throws CorruptDataException {
-    check(at, 8);
-    return bytes.get(LONG, at);
-  }
-
   int u8(long at) throws CorruptDataException {
     check(at, 1);
     return bytes.get(ValueLayout.JAVA_BYTE, at) & 0xff;

@@ -1,6 +1,5 @@
 package tocsin.storage.chunk;
 
-import java.util.Arrays;
 import tocsin.promql.value.FloatHistogram;
 import tocsin.promql.value.FloatHistogram.CounterResetHint;
 import tocsin.promql.value.FloatHistogram.Spans;
@@ -50,21 +49,6 @@ public record IntHistogram(
       counts[i] = count;
     }
     return counts;
-  }
-
-  /// Whether two histograms are equal, including NaN payloads.
-  public boolean sameAs(IntHistogram other) {
-    return counterResetHint == other.counterResetHint
-        && schema == other.schema
-        && sameBits(zeroThreshold, other.zeroThreshold)
-        && zeroCount == other.zeroCount
-        && count == other.count
-        && sameBits(sum, other.sum)
-        && positiveSpans.equals(other.positiveSpans)
-        && Arrays.equals(positiveDeltas, other.positiveDeltas)
-        && negativeSpans.equals(other.negativeSpans)
-        && Arrays.equals(negativeDeltas, other.negativeDeltas)
-        && Arrays.equals(customValues, other.customValues);
   }
 
   static boolean sameBits(double a, double b) {

@@ -28,11 +28,6 @@ public final class ByteIn {
     this.end = offset + length;
   }
 
-  /// The array index of the next byte.
-  public int position() {
-    return at;
-  }
-
   /// The bytes that are left.
   public int remaining() {
     return end - at;
@@ -146,11 +141,5 @@ public final class ByteIn {
   public byte[] raw(int count) throws CorruptDataException {
     int from = take(count);
     return java.util.Arrays.copyOfRange(bytes, from, from + count);
-  }
-
-  /// Returns a reader for the next bytes, and skips them here.
-  public ByteIn slice(int count) throws CorruptDataException {
-    int from = take(count);
-    return new ByteIn(bytes, from, count);
   }
 }

@@ -125,14 +125,6 @@ public final class ByteOut {
     return uvarint(utf8.length).raw(utf8);
   }
 
-  /// Zeros up to a multiple of `alignment`.
-  public ByteOut align(int alignment) {
-    while (size % alignment != 0) {
-      u8(0);
-    }
-    return this;
-  }
-
   /// The CRC-32C of what was written since `from`.
   public ByteOut crcSince(int from) {
     return u32(crc(bytes, from, size - from));

@@ -166,16 +166,6 @@ public final class Exemplars {
     }
   }
 
-  /// The number of exemplars.
-  public int size() {
-    lock.lock();
-    try {
-      return order.size();
-    } finally {
-      lock.unlock();
-    }
-  }
-
   /// Finds the exemplars in an inclusive range for the series that match any selector, in label
   /// order.
   public List<OfSeries> find(List<List<ValueTest>> selections, long from, long to) {

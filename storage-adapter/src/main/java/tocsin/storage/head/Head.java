@@ -182,11 +182,6 @@ public final class Head {
     return new Batch(this, window, SampleOrigin.CLIENT, false);
   }
 
-  /// Begins a batch of recording rule results at `now`.
-  public Batch ownBatch(long now) {
-    return ownBatch(now, SampleOrigin.RECORDING_RULE);
-  }
-
   /// Begins a batch of samples that this member produced at `now`.
   public Batch ownBatch(long now, SampleOrigin origin) {
     return new Batch(this, bounds.own(now), origin, false);
@@ -437,11 +432,6 @@ public final class Head {
   /// Counts the matching series by each of their labels, and returns their number.
   public int seriesCount(List<Matcher> matchers, LabelCounter counter) {
     return index.count(ValueTest.of(matchers), counter);
-  }
-
-  /// A weakly consistent list of all series.
-  public List<MemSeries> all() {
-    return table.all();
   }
 
   MemSeries[] seriesById() {

@@ -54,10 +54,6 @@ final class RawLabels implements LabelKey, ReplicaFilter.SeriesLabels {
   private final int scopeValueAt;
   private final int scopeEnd;
 
-  RawLabels(byte[] bytes) {
-    this(bytes, Optional.empty());
-  }
-
   /// With a scope, the request is copied, so that the scope's label is a byte range like the
   /// others.
   RawLabels(byte[] request, Optional<Scope> sender) {

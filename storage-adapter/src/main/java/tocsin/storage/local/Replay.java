@@ -192,10 +192,6 @@ final class Replay implements WalVisitor {
     head.foldLate();
   }
 
-  long seriesRead() {
-    return seriesRead;
-  }
-
   long samplesRead() {
     return samplesRead;
   }

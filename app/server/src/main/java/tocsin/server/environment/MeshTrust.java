@@ -65,7 +65,7 @@ final class MeshTrust {
     }
   }
 
-  /// The secret in a file. A member of 0.7.0 presents a UTF-8 byte order mark as part of the
+  /// The secret in a file. A member of 0.8.0 presents a UTF-8 byte order mark as part of the
   /// secret, so that form is included too.
   static List<String> secrets(Path file) throws StartException {
     var secrets = new ArrayList<String>();

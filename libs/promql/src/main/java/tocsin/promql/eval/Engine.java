@@ -213,11 +213,6 @@ public final class Engine {
     return new Engine(other, options, limits, metrics);
   }
 
-  /// Another engine over other series, with other limits.
-  public Engine over(SeriesSource other, Limits otherLimits) {
-    return new Engine(other, options, otherLimits, metrics);
-  }
-
   /// The source of series.
   public SeriesSource source() {
     return source;

@@ -81,10 +81,6 @@ public final class EngineMetrics {
         .register(registry);
   }
 
-  long held() {
-    return held.getLongValue();
-  }
-
   void shared() {
     shared.inc();
   }

@@ -47,11 +47,6 @@ public final class Prepared implements AutoCloseable {
         engine.source() instanceof SourceSeries source ? source.overAllSeries(expr) : expr);
   }
 
-  /// The engine that evaluates it.
-  public Engine engine() {
-    return engine;
-  }
-
   /// The labels that its joins and groupings ignore at a time. Blocks.
   ///
   /// @throws SourceException if the storage fails

@@ -37,10 +37,6 @@ public final class Bounds {
     return table;
   }
 
-  static double[] fractions() {
-    return TABLE.clone();
-  }
-
   /// The upper bound of bucket `index` of a schema from -4 to 8.
   public static double upper(int index, int schema) {
     double bound;

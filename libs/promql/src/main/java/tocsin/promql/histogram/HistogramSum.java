@@ -60,11 +60,6 @@ public final class HistogramSum {
     return total == null;
   }
 
-  /// Whether exponential and custom buckets were mixed.
-  public boolean incompatible() {
-    return incompatible;
-  }
-
   /// Whether hints contradicted each other.
   public boolean collided() {
     return reset && noReset;

@@ -76,11 +76,6 @@ final class Cursor {
     return next >= 2 ? tokens.get(next - 2) : taken;
   }
 
-  /// The end of the token before.
-  int lastEnd() {
-    return next == 0 ? 0 : tokens.get(next - 1).end();
-  }
-
   ParseException unexpected(String context, String expected) {
     Token token = peek();
     var message = new StringBuilder("unexpected ").append(token.description());

@@ -1,6 +1,7 @@
 package tocsin.server.cli.command;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Set;
@@ -8,6 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.config.rules.RuleVariables;
+import tocsin.config.settings.Settings;
 import tocsin.text.Spelling;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -23,20 +25,12 @@ public enum FileKind {
   RULES("groups"),
   ROUTING("route"),
   PROMETHEUS("scrape_configs", "scrape_config_files", "remote_write", "global"),
+  /// Many programs have the sections that are left out.
   SETTINGS(
-      "on_call",
-      "outbox",
-      "evaluation",
-      "scopes",
-      "storages",
-      "problems",
-      "shadow_rules",
-      "event_senders",
-      "self_scrape",
-      "destinations",
-      "external_labels",
-      "rule_variables",
-      "rule_files"),
+      Sets.difference(
+              Settings.sections(),
+              Set.of("alerting", "storage", "otlp", "messages", "mustache", "silences"))
+          .toArray(String[]::new)),
   WEB("tls_server_config", "basic_auth_users", "bearer_tokens", "oidc", "trusted_proxy"),
   OTHER;
 
@@ -66,6 +60,12 @@ public enum FileKind {
 
   FileKind(String... keys) {
     this.keys = ImmutableSet.copyOf(keys);
+  }
+
+  /// Whether `tocsin.yml` has a top-level key, and no file of Prometheus does.
+  public static boolean isOnlyInSettings(String key) {
+    return Settings.sections().contains(key)
+        && !Set.of("alerting", "storage", "otlp", "rule_files").contains(key);
   }
 
   private static Pattern key(String names) {

@@ -16,6 +16,8 @@ public record Finding(
   private static final Pattern PLACE =
       Pattern.compile("(.+?\\.(?:ya?ml|json|tmpl|rules))(?::(\\d+))?: (.*)", Pattern.DOTALL);
 
+  private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
+
   /// From the most to the least severe.
   public enum Level {
     /// The file does not load.
@@ -39,9 +41,14 @@ public record Finding(
     }
   }
 
-  /// Tocsin's messages give the correction after their last semicolon.
+  /// Tocsin's messages give the correction after their last semicolon. One between quotes is part
+  /// of the user's text.
   public static Finding of(String file, int line, Level level, String code, String text) {
-    int cut = text.lastIndexOf("; ");
+    int cut =
+        QUOTED
+            .matcher(text)
+            .replaceAll(found -> "-".repeat(found.group().length()))
+            .lastIndexOf("; ");
     return new Finding(
         file,
         line,

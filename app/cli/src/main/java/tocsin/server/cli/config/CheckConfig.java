@@ -4,10 +4,8 @@ import java.io.Console;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +22,7 @@ import tocsin.config.web.WebConfig;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
+import tocsin.server.cli.command.FileKind;
 import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.FindingFormat;
 import tocsin.server.cli.command.Globals;
@@ -38,22 +37,6 @@ import tocsin.yaml.YamlReader;
 /// files.
 @Command(name = "check-config", description = "Validate configuration files.")
 public final class CheckConfig implements Callable<Integer> {
-  private static final Set<String> OWN_SECTIONS =
-      Set.of(
-          "on_call",
-          "outbox",
-          "evaluation",
-          "scopes",
-          "storages",
-          "silences",
-          "problems",
-          "messages",
-          "shadow_rules",
-          "mustache",
-          "destinations",
-          "self_scrape",
-          "external_labels");
-
   private final Globals globals;
   private Scopes teams = Scopes.DEFAULT;
 
@@ -234,7 +217,8 @@ public final class CheckConfig implements Callable<Integer> {
     var problems = new Problems();
     boolean hasSettings =
         YamlReader.read(file.toString(), text, problems)
-            .filter(top -> !Collections.disjoint(Fields.of(top, problems).keys(), OWN_SECTIONS))
+            .filter(top ->
+                Fields.of(top, problems).keys().stream().anyMatch(FileKind::isOnlyInSettings))
             .isPresent();
     return hasSettings
         ? Optional.of(

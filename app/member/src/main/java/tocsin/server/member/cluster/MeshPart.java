@@ -123,7 +123,6 @@ public final class MeshPart {
     var capabilities =
         new HashSet<String>(
             Set.of(
-                Mesh.CONFLICT_REPLIES,
                 Mesh.REPAIR_ROUNDS,
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,

@@ -36,10 +36,6 @@ record RulePair(String key, int position, Optional<Ours> ours, List<Theirs> thei
     Labels source() {
       return SourceGroups.sourceOf(group.spec());
     }
-
-    Duration holdFor() {
-      return rule.spec() instanceof RuleSpec.Alerting spec ? spec.holdFor() : Duration.ZERO;
-    }
   }
 
   /// The rule in a server.
