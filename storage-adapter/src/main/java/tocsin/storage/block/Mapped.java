@@ -17,8 +17,6 @@ import tocsin.storage.codec.CorruptDataException;
 final class Mapped {
   private static final ValueLayout.OfInt INT =
       ValueLayout.JAVA_INT_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
-  private static final ValueLayout.OfLong LONG =
-      ValueLayout.JAVA_LONG_UNALIGNED.withOrder(ByteOrder.BIG_ENDIAN);
 
   private static final int PIECE_BYTES = 64 << 10;
 
