@@ -29,9 +29,27 @@ note_cpu_limit() { # the folder of a control group
   if [ -z "$millicores" ] || [ $limit -lt "$millicores" ]; then millicores=$limit; fi
 }
 
-# Sets $compiler to the options for the CPU limit, unless the user has chosen a compiler. Under a small limit, the optimizing
-# compiler takes its time from the start and the first pages. It pays with many samples, so a member that had much data in its
-# last run keeps it. Call choose_collector first, which sets $used_mib.
+# Sets $alerts_only if the member had neither rules nor samples in its last run. Before a first run, its flags decide.
+# A wrong guess costs only CPU time, until the next start. The arguments are the data directory and those of the program.
+find_work() {
+  alerts_only='' work=
+  storage_folder=$1
+  shift
+  case ${1:--} in -* | server | alertmanager) ;; *) return 0 ;; esac
+  if [ -r "$storage_folder/alive" ]; then
+    { read -r _ && read -r _ && read -r work || true; } <"$storage_folder/alive"
+    [ "$work" != alerts-only ] || alerts_only=1
+    return 0
+  fi
+  for word in "$@"; do
+    case $word in --rules* | --tocsin.config* | --kubernetes.* | --web.enable-config-api* | --web.enable-otlp*) return 0 ;; esac
+  done
+  alerts_only=1
+}
+
+# Sets $compiler, unless the user has chosen one. The optimizing compiler pays with many samples. With only alerts it costs more
+# than it saves, and under a small CPU limit it takes its time from the start and the first pages. A member that had much data in
+# its last run keeps it. Call choose_collector and find_work first.
 choose_compiler() {
   compiler=
   for option in ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${TOCSIN_JAVA_OPTS:-}; do
@@ -39,7 +57,7 @@ choose_compiler() {
   done
   find_cpu_limit "${1:-}"
   case ${used_mib:-} in '' | *[!0-9]*) ;; *) [ "$used_mib" -lt 192 ] || return 0 ;; esac
-  if [ -n "$millicores" ] && [ "$millicores" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
+  if [ -n "${alerts_only:-}" ] || [ "${millicores:-250}" -lt 250 ]; then compiler="-XX:TieredStopAtLevel=1 -XX:-AOTReplayTraining"; fi
 }
 
 # The options of the run that trains the server's AOT cache. Without the optimizing compiler, the cache lists no method that each start

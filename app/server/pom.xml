@@ -59,7 +59,7 @@
               <filesets>
                 <fileset>
                   <directory>${project.build.directory}</directory>
-                  <includes><include>*.jar</include><include>lib/*.jar</include><include>tocsin.aot</include></includes>
+                  <includes><include>*.jar</include><include>lib/*.jar</include><include>tocsin.aot*</include></includes>
                 </fileset>
               </filesets>
             </configuration>

@@ -54,7 +54,7 @@ public final class Main {
     String[] rest =
         arguments.length == 0 ? arguments : Arrays.copyOfRange(arguments, 1, arguments.length);
     return switch (command) {
-      case "train" -> Training.run(List.of(rest).contains("commands"));
+      case "train" -> Training.run(List.of(rest));
       case "demo" -> Demo.run(out, rest);
       case "server", "alertmanager" -> serve(out, rest);
       // A member should not pay for loading the subcommands.

@@ -17,8 +17,8 @@ import tocsin.server.log.Logging;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.wiring.Assembly;
 
-/// Training runs for the AOT caches. The server's starts a temporary cluster, and gives it the work
-/// of an ordinary day. The other is [CommandTraining].
+/// Training runs for the AOT caches. A server's starts a temporary cluster, and gives it the work
+/// of an ordinary day, with or without rules and samples. The other is [CommandTraining].
 ///
 /// The cache holds the classes that a run has loaded, which halves the time of later starts. It
 /// also lists the methods that the run has compiled. The JVM compiles those without a profile, and
@@ -31,22 +31,27 @@ final class Training {
   private final Path folder;
   private final Path config;
   private final Path rules;
+  private final boolean hasRules;
 
-  private Training(Path folder) throws IOException {
+  private Training(Path folder, boolean hasRules) throws IOException {
+    this.hasRules = hasRules;
     this.folder = folder;
     this.config = Files.writeString(folder.resolve("alertmanager.yml"), NO_ROUTES);
-    this.rules = Files.writeString(folder.resolve("rules.yml"), TrainingQueries.rules());
+    this.rules =
+        Files.writeString(
+            folder.resolve("rules.yml"), hasRules ? TrainingQueries.rules() : "groups: []");
   }
 
-  static int run(boolean commandsOnly) {
+  /// @param arguments `commands`, `alerts`, or any other for a server with rules
+  static int run(List<String> arguments) {
     Logging.configure(LogLevel.ERROR, LogFormat.LOGFMT);
     try {
       Path folder = Files.createTempDirectory("tocsin-training");
       try {
-        if (commandsOnly) {
+        if (arguments.contains("commands")) {
           CommandTraining.run(folder);
         } else {
-          new Training(folder).serve();
+          new Training(folder, !arguments.contains("alerts")).serve();
         }
       } finally {
         delete(folder);
@@ -61,7 +66,7 @@ final class Training {
   }
 
   private void serve() throws IOException, StartException, InterruptedException {
-    try (var traffic = new TrainingTraffic();
+    try (var traffic = new TrainingTraffic(hasRules);
         var lifecycle = new Lifecycle()) {
       String first = open("first", lifecycle, List.of());
       List<String> peer = List.of("--cluster.peer=" + traffic.clusterAddress(first));
@@ -72,10 +77,10 @@ final class Training {
       }
       // A member that restarts reads its data, and catches up with its peers.
       try (var restarted = new Lifecycle()) {
-        traffic.awaitRules(open("second", restarted, peer));
+        traffic.awaitStart(open("second", restarted, peer));
       }
       // In the image, subcommands use this cache too.
-      if (Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + first) != 0) {
+      if (hasRules && Cli.runSilently("alert", "query", "x", "--alertmanager.url=" + first) != 0) {
         throw new IOException("`alert query` failed");
       }
     }

@@ -27,7 +27,9 @@ final class TrainingTraffic implements AutoCloseable {
           "/api/v2/alerts",
           "/api/v2/alerts/groups",
           "/api/v2/silences",
-          "/api/v2/receivers",
+          "/api/v2/receivers");
+  private static final List<String> LISTINGS_OF_SAMPLES =
+      List.of(
           "/api/v1/query?query=up",
           "/api/v1/rules",
           "/api/v1/alerts",
@@ -53,6 +55,12 @@ final class TrainingTraffic implements AutoCloseable {
   private final Instant deadline = Instant.now().plus(TIMEOUT);
   private final HttpClient client =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+  private final boolean hasRules;
+
+  TrainingTraffic(boolean hasRules) {
+    this.hasRules = hasRules;
+  }
 
   /// An `alertmanager.yml` that notifies the inbox of a member.
   static String routes(String member) {
@@ -94,36 +102,45 @@ final class TrainingTraffic implements AutoCloseable {
       require(
           HttpRequest.newBuilder(URI.create(member + "/-/reload")).POST(BodyPublishers.noBody()));
     }
-    write(first, TrainingQueries.history(Instant.now()));
+    if (hasRules) {
+      write(first, TrainingQueries.history(Instant.now()));
+    }
     for (int round = 0; round < ROUNDS || !hasAlerted(first); round++) {
       Instant now = Instant.now();
-      write(first, TrainingQueries.scrape(now));
+      if (hasRules) {
+        write(first, TrainingQueries.scrape(now));
+        query(first, now);
+        visit(first, LISTINGS_OF_SAMPLES);
+      }
       for (String member : members) {
         post(member + "/api/v2/alerts", alerts(round, now.plusSeconds(300)));
         post(member + "/api/v2/alerts", alerts(round - 1, now.plusSeconds(300)));
         post(member + "/api/v2/alerts", alerts(round - 4, now));
       }
       post(first + "/api/v2/silences", silence(round, now));
-      query(first, now);
       visit(first, LISTINGS);
       pauseUntil(now.plus(ROUND));
     }
-    visit(first, CONSOLE);
+    if (hasRules) {
+      visit(first, CONSOLE);
+    }
   }
 
-  /// Waits until a member has loaded its rules, which is the last step of its start.
-  void awaitRules(String member) throws IOException, InterruptedException {
-    while (!hasFiringRule(member)) {
+  /// Waits until a member has met its peers and loaded its rules, the last steps of its start.
+  void awaitStart(String member) throws IOException, InterruptedException {
+    while (!hasStarted(member)) {
       pauseUntil(Instant.now().plus(ROUND));
     }
   }
 
   private boolean hasAlerted(String member) throws IOException, InterruptedException {
-    return hasFiringRule(member) && get(member + "/api/tocsin/v1/inbox").contains("resolved");
+    return hasStarted(member) && get(member + "/api/tocsin/v1/inbox").contains("resolved");
   }
 
-  private boolean hasFiringRule(String member) throws IOException, InterruptedException {
-    return get(member + "/api/v1/alerts").contains("\"firing\"");
+  private boolean hasStarted(String member) throws IOException, InterruptedException {
+    return hasRules
+        ? get(member + "/api/v1/alerts").contains("\"firing\"")
+        : get(member + "/api/v2/status").contains("\"ready\"");
   }
 
   private void pauseUntil(Instant next) throws IOException, InterruptedException {

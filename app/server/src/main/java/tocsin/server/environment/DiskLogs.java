@@ -71,4 +71,8 @@ final class DiskLogs implements MapLogs {
   public boolean hasLostRecords() {
     return logs.values().stream().anyMatch(DurableLog::hasLostRecords);
   }
+
+  LastAliveMarker marker() {
+    return marker;
+  }
 }

@@ -5,9 +5,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -15,9 +18,12 @@ import tocsin.server.files.RestoreMarker;
 
 /// Touches a file every minute, so that the next start knows how long the member was down. The maps
 /// cannot show that, because they may be idle for days. Its second line is the heap in use, in MiB,
-/// by which `tools/collector.sh` chooses the garbage collector.
+/// by which `tools/collector.sh` chooses the garbage collector. A third says if the member has only
+/// alerts, by which `tools/compiler.sh` chooses the compiler and the launcher a start-up cache.
 final class LastAliveMarker implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(LastAliveMarker.class);
+
+  private static final String ALERTS_ONLY = "alerts-only";
 
   private final Path file;
   private final long before;
@@ -31,9 +37,14 @@ final class LastAliveMarker implements AutoCloseable {
   /// at first empty.
   private long heapMib;
 
+  private BooleanSupplier hasOnlyAlerts;
+
   private LastAliveMarker(Path file, long before, LongSupplier heapBytes) throws IOException {
     this.heapBytes = heapBytes;
-    this.heapMib = before == 0 ? 0 : storedHeapMib(file);
+    List<String> stored =
+        before == 0 ? List.of() : Files.readAllLines(file, StandardCharsets.ISO_8859_1);
+    this.heapMib = storedHeapMib(stored);
+    this.hasOnlyAlerts = () -> stored.contains(ALERTS_ONLY);
     this.file = file;
     this.before = before;
   }
@@ -55,8 +66,16 @@ final class LastAliveMarker implements AutoCloseable {
     return before;
   }
 
-  private static long storedHeapMib(Path file) throws IOException {
-    return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+  /// Replaces what the last run has said of its work.
+  Future<?> judgeWorkBy(BooleanSupplier onlyAlerts) {
+    return timer.submit(() -> {
+      hasOnlyAlerts = onlyAlerts;
+      mark();
+    });
+  }
+
+  private static long storedHeapMib(List<String> lines) {
+    return lines.stream()
         .filter(line -> line.matches("\\d{1,9}"))
         .mapToLong(Long::parseLong)
         .findFirst()
@@ -66,7 +85,8 @@ final class LastAliveMarker implements AutoCloseable {
   private void mark() {
     heapMib = Math.max(heapBytes.getAsLong() >> 20, heapMib * 99 / 100);
     try {
-      Files.writeString(file, Instant.now() + "\n" + heapMib + "\n");
+      String work = hasOnlyAlerts.getAsBoolean() ? ALERTS_ONLY + "\n" : "";
+      Files.writeString(file, Instant.now() + "\n" + heapMib + "\n" + work);
     } catch (IOException e) {
       LOG.atDebug().addKeyValue("file", file).log("Updating the last-alive marker failed", e);
     }

@@ -28,6 +28,7 @@ import tocsin.mesh.ClusterClock;
 import tocsin.problem.Detector;
 import tocsin.server.flags.Options;
 import tocsin.server.lifecycle.Lifecycle;
+import tocsin.server.member.Member;
 import tocsin.server.member.environment.Connection;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MapLogs;
@@ -38,6 +39,9 @@ import tocsin.server.metrics.ClusterMetrics;
 
 /// The real environment: this process's threads and clock, its sockets and its data directory.
 public final class ProcessEnvironment implements Environment {
+  /// Well above the members' own metrics.
+  private static final int MANY_SERIES = 20_000;
+
   private final Options options;
   private final ClusterClock clock = new ClusterClock(InstantSource.system(), System::nanoTime);
   private final DataDirectory home;
@@ -53,6 +57,7 @@ public final class ProcessEnvironment implements Environment {
   private final CompletableFuture<Void> renamed = new CompletableFuture<>();
   private volatile @Nullable MeshConnection connection;
   private volatile @Nullable StoredHistory history;
+  private volatile @Nullable DiskLogs logs;
 
   /// An environment whose components close with `lifecycle`.
   ///
@@ -181,7 +186,19 @@ public final class ProcessEnvironment implements Environment {
 
   @Override
   public MapLogs openLogs() throws StartException {
-    return new DiskLogs(home, lifecycle, clusterMetrics);
+    logs = new DiskLogs(home, lifecycle, clusterMetrics);
+    return logs;
+  }
+
+  /// Records for the next start whether the member has neither rules nor samples to speak of.
+  public void recordWorkOf(Member member) {
+    var _ =
+        Objects.requireNonNull(logs)
+            .marker()
+            .judgeWorkBy(() ->
+                member.config().current().rules().isEmpty()
+                    && member.config().teams().inForce().groups().isEmpty()
+                    && member.store().store().seriesCount() < MANY_SERIES);
   }
 
   @Override

@@ -251,6 +251,7 @@ public final class Assembly {
         List.of(configMonitor, problems, otherSites, environment.shutOutPeers()),
         variables::awaitCompared);
     reloader.started(files);
+    environment.recordWorkOf(member);
     DataPrivacy.protect(home.folder());
     if (isFromCopy) {
       // Metrics, the status page and explanations then report the current files' errors.

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,5 +102,44 @@ class CpuLimitFilesTest {
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
     return output;
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--config.file=a.yml, true",
+    "server --config.file=a.yml, true",
+    "--config.file=a.yml --rules=rules.yml, false",
+    "--tocsin.config tocsin.yml, false",
+    "demo, false",
+    "replay, false"
+  })
+  void beforeAFirstRunTheFlagsShowAMemberWithOnlyAlerts(String arguments, boolean hasOnlyAlerts)
+      throws Exception {
+    assertThat(compilerFor(arguments)).isEqualTo(hasOnlyAlerts ? QUICK_COMPILER : "");
+  }
+
+  /// The flags are a wrong guess if samples arrive, or if `tocsin.yml` names no rules.
+  @Test
+  void theLastRunCorrectsTheGuess() throws Exception {
+    run(false);
+    assertThat(compilerFor("--config.file=a.yml")).isEmpty();
+    run(true);
+    assertThat(compilerFor("--tocsin.config=tocsin.yml")).isEqualTo(QUICK_COMPILER);
+
+    // A start that fails has learned nothing.
+    LastAliveMarker.begin(root, () -> 0).close();
+    assertThat(compilerFor("--tocsin.config=tocsin.yml")).isEqualTo(QUICK_COMPILER);
+  }
+
+  private void run(boolean hasOnlyAlerts) throws Exception {
+    try (var marker = LastAliveMarker.begin(root, () -> 0)) {
+      marker.judgeWorkBy(() -> hasOnlyAlerts).get();
+    }
+  }
+
+  private String compilerFor(String arguments) throws Exception {
+    return launcher(
+        "find_work \"$0\" " + arguments + "; choose_compiler \"$0\"; printf %s \"$compiler\"",
+        Map.of());
   }
 }
