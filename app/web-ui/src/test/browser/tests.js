@@ -150,6 +150,8 @@ scenario("the history folds routine events away until they are asked for", async
   await loads(page.click("text=Show all events"));
   await see(".step .state", "claimed");
   assert.equal(await page.inputValue("#filter"), "Wave");
+  await open("history?filter=host.1");
+  await see(".meta code", 'instance="host.1"');
 });
 
 scenario("search takes names and text, and completes matchers", async () => {
@@ -364,6 +366,21 @@ scenario("the on-call timeline has people, gaps and overrides in the selected zo
   await see(".picked", /^ana \(override\): .* 04:00 to .* 08:00$/);
 });
 
+scenario("a page that its receiver refuses is shown as not delivered", async () => {
+  page = await login("admin", TOUCH);
+  await open("respond");
+  await page.selectOption("#receiver", "pager");
+  await page.fill("#question", "Is it up?");
+  await submit("Page");
+  await see("#live .panel", /not delivered pager.webhook.*500/);
+  assert.deepEqual(await violations(), []);
+  const [{ fingerprint }] = await api("api/v2/alerts?filter=alertname=TocsinPage");
+  await open(`alerts/${fingerprint}`);
+  await press("Acknowledge…");
+  await submit("Acknowledge");
+  await page.close();
+});
+
 scenario("a user who is no person picks a name once", async () => {
   page = await login("viewer");
   await open("on-call");
@@ -499,12 +516,14 @@ scenario("a rule links to its graph, which zooms", async () => {
   await open("rules");
   await loads(page.click(".rule pre a"));
   await see(".cm-line span", "sin");
+  await page.locator(".legend button").first().click({ modifiers: ["Control"] });
   const plot = page.locator(".u-over");
   await plot.hover({ position: { x: 100, y: 50 } });
   await page.mouse.down();
   await plot.hover({ position: { x: 400, y: 50 } });
   await page.mouse.up();
   await eventually(() => assert.match(page.url(), /range_input=1\dm.*end_input=/));
+  assert.match(page.url(), /#hide=/);
 });
 
 scenario("an alert shows its threshold and opens a notebook, which detects concurrent edits", async () => {
@@ -619,7 +638,8 @@ scenario("the manual is searched, and its links lead to their sections without a
   await open("manual/search.html");
   for (const [query, expected] of [["--web.cors.origin", "Cross-site requests"], ["How do I switch with systemd?", "Switch on a systemd host"],
     ["page did not arrive", "A page did not arrive"], ["MemoryDenyWrite", "Install Tocsin"], ["keycloak", "Keycloak"],
-    ["rotate secret", "Rotating the secret"], ["why was I not paged", "A page did not arrive"]]) {
+    ["rotate secret", "Rotating the secret"], ["why was I not paged", "A page did not arrive"],
+    ["--web.cors.origin=x", "Cross-site requests"], ["how much memory", "Capacity"], ["holiday", "Overrides"], ["follow the sun", "Opsgenie"]]) {
     await field.fill(query);
     const best = (await page.locator("#results a").allInnerTexts()).slice(0, 3);
     assert.ok(best.some((title) => title.includes(expected)), `${query}: ${best}`);

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.duration.Instants;
@@ -93,6 +94,15 @@ public final class Notes {
 
   /// The notes on the current incidents of some alerts, oldest first.
   public List<Note> of(Collection<Alert> alerts) {
+    return of(alerts, _ -> true);
+  }
+
+  /// The same without the answers to pages by hand, whose ID is the page's fingerprint.
+  public List<Note> writtenOn(Collection<Alert> alerts) {
+    return of(alerts, id -> !id.matches("\\p{XDigit}{16}"));
+  }
+
+  private List<Note> of(Collection<Alert> alerts, Predicate<String> ids) {
     if (byName.isEmpty()) {
       return List.of();
     }
@@ -103,7 +113,7 @@ public final class Notes {
       names.add(alert.name());
     }
     return current(
-        names.stream().flatMap(name -> byName.get(name).stream()),
+        names.stream().flatMap(name -> byName.get(name).stream()).filter(ids),
         note -> note.among(byId.keySet()).map(byId::get));
   }
 

@@ -60,7 +60,7 @@ public record Handoffs(AlertPipeline pipeline, InstantSource clock) {
               .toList();
       if (!firing.isEmpty() && !DirectAlerts.isHandoff(group.key())) {
         String note =
-            pipeline.responders().notes().of(firing).stream()
+            pipeline.responders().notes().writtenOn(firing).stream()
                 .filter(each -> each.isVisibleTo(scope))
                 .reduce((_, later) -> later)
                 .map(Note::words)

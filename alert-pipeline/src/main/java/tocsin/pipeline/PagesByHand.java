@@ -29,6 +29,7 @@ import tocsin.loop.EventLoop;
 import tocsin.oncall.Addresses;
 import tocsin.oncall.Page;
 import tocsin.oncall.ReceiverGraph;
+import tocsin.outbox.Outbox;
 import tocsin.routing.Route;
 
 /// The pages that people send to a receiver, or to one of the [Addresses]. Each is one of the
@@ -43,6 +44,7 @@ public final class PagesByHand {
   private static final String ABOUT = "__about__";
   private static final String AUTHORS_TEAM = "__team__";
   private static final String ANSWERED_BY = "__answered_by__";
+  private static final String ANSWER = "__answer__";
   private static final String PEOPLE = "__people__";
   private static final String PASSED_TO = "__passed_to__";
 
@@ -66,16 +68,27 @@ public final class PagesByHand {
   /// A page that was sent.
   ///
   /// @param answeredBy empty until it is acknowledged
+  /// @param answer the comment of that acknowledgement
+  /// @param failures what keeps it from each integration that has refused it
   public record Sent(
-      Fingerprint alert, String receiver, String by, String note, Instant at, String answeredBy) {
-    static Sent of(Alert alert) {
+      Fingerprint alert,
+      String receiver,
+      String by,
+      String note,
+      Instant at,
+      String answeredBy,
+      String answer,
+      List<String> failures) {
+    static Sent of(Alert alert, List<String> failures) {
       return new Sent(
           alert.fingerprint(),
           alert.labels().get(DirectAlerts.RECEIVER),
           alert.labels().get(FROM),
           alert.annotations().get(SUMMARY),
           alert.startsAt(),
-          alert.annotations().get(ANSWERED_BY));
+          alert.annotations().get(ANSWERED_BY),
+          alert.annotations().get(ANSWER),
+          failures);
     }
   }
 
@@ -122,7 +135,8 @@ public final class PagesByHand {
             false);
     return pipeline
         .putNotices(List.of(page))
-        .thenApply(refused -> refused == 0 ? Optional.of(Sent.of(page)) : Optional.<Sent>empty());
+        .thenApply(refused ->
+            refused == 0 ? Optional.of(Sent.of(page, List.of())) : Optional.<Sent>empty());
   }
 
   /// The page belongs to those who must answer it, as far as the configuration says who they are.
@@ -283,7 +297,8 @@ public final class PagesByHand {
           page,
           page.annotations()
               .with(DESCRIPTION, "Answered by " + ack.by() + comment)
-              .with(ANSWERED_BY, ack.by()));
+              .with(ANSWERED_BY, ack.by())
+              .with(ANSWER, ack.comment()));
       List<Alert> about =
           responders.firing(
               page.annotations().find(ABOUT).map(Fingerprint::parse).stream().toList(),
@@ -303,6 +318,10 @@ public final class PagesByHand {
 
   /// The open and the recently answered pages from or to a scope, newest first.
   public List<Sent> recent(Optional<Scope> scope) {
+    List<Outbox.Entry> failed =
+        pipeline.notifications().outboxEntries().open().stream()
+            .filter(each -> !each.outboxEntry().cause().isEmpty())
+            .toList();
     return pages()
         .filter(alert -> !alert.annotations().has(PASSED_TO))
         .filter(alert ->
@@ -311,8 +330,28 @@ public final class PagesByHand {
                     own.contains(alert.labels())
                         || own.values().contains(alert.annotations().get(AUTHORS_TEAM)))
                 .orElse(true))
-        .map(Sent::of)
+        .map(alert -> Sent.of(alert, failures(alert, failed, scope)))
         .sorted(Comparator.comparing(Sent::at).reversed())
+        .toList();
+  }
+
+  /// An author from another team learns of a failure, but not its cause.
+  private List<String> failures(Alert page, List<Outbox.Entry> failed, Optional<Scope> scope) {
+    return failed.stream()
+        .filter(each ->
+            !page.isResolved(loop.now())
+                && each.outboxEntry().firing().contains(page.fingerprint()))
+        .map(each ->
+            scope.isEmpty()
+                    || pipeline
+                        .onCallHost()
+                        .reach()
+                        .scopeOf(each.key().receiver())
+                        .filter(scope.get()::includes)
+                        .isPresent()
+                ? each.key().place() + ": " + each.outboxEntry().cause()
+                : "an integration has refused it")
+        .distinct()
         .toList();
   }
 

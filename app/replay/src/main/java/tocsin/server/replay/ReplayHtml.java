@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -80,8 +81,8 @@ public final class ReplayHtml {
     report.before().ifPresent(run -> runs.add(summary("before", run)));
     runs.add(summary(compares ? "after" : "replay", report.after()));
     return new Model(
-        report.from(),
-        report.to(),
+        report.from().truncatedTo(ChronoUnit.SECONDS),
+        report.to().truncatedTo(ChronoUnit.SECONDS),
         verdict.sentence(),
         verdict.details(),
         verdict.pages().lines(),
@@ -134,7 +135,7 @@ public final class ReplayHtml {
     Duration whole = Duration.between(report.from(), report.to());
     return IntStream.rangeClosed(0, 4)
         .mapToObj(i -> report.from().plus(whole.multipliedBy(i).dividedBy(4)))
-        .map(at -> at.atOffset(ZoneOffset.UTC).toString().substring(0, 16))
+        .map(at -> at.atOffset(ZoneOffset.UTC).toString().substring(0, 16).replace('T', ' '))
         .toList();
   }
 

@@ -6,6 +6,7 @@ import static tocsin.testkit.Await.eventually;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,5 +69,38 @@ final class OnCallPageTest {
 
   private static String value(String page, String field) {
     return page.replaceFirst("(?s).*?name=\"" + field + "\" value=\"([^\"]*).*", "$1");
+  }
+
+  @Test
+  void aScopedLoginSeesOnlyItsOwnShiftsInAScheduleOfTheServer(@TempDir Path folder)
+      throws Throwable {
+    try (var member = new TwoTeams(folder)) {
+      Files.writeString(
+          folder.resolve("tocsin.yml"),
+          """
+
+          on_call:
+            people: {ana: {aliases: [b], notify: [{receiver: shared}]}, zed: {notify: [{receiver: shared}]}}
+            schedules:
+              nights:
+                fallback: shared
+                rotations: [{people: [ana, zed], start: '2020-01-01T00:00', length: 5w}]
+          """,
+          StandardOpenOption.APPEND);
+      TwoTeams.succeeded(member.user("root").send("POST", "/-/reload"));
+
+      assertThat(member.user("b").get("/on-call"))
+          .contains("My shifts", ">nights<")
+          .doesNotContain("zed");
+      assertThat(member.user("a").get("/on-call?person=ana")).doesNotContain("nights");
+
+      // The page shows four weeks, and the last shift goes on after them.
+      assertThat(
+              Pattern.compile("endsAt=([^#]*)#override")
+                  .matcher(member.user("root").get("/on-call"))
+                  .results())
+          .isNotEmpty()
+          .allMatch(end -> end.group(1).endsWith("T00:00:00Z"));
+    }
   }
 }

@@ -257,7 +257,8 @@ final class EventSendersTest {
                 .lines()
                 .skip(1))
         .hasSize(41)
-        .allMatch(row -> row.contains(",\"'=1+1: x\","));
+        .allMatch(row -> row.contains(",\"'=1+1: x\","))
+        .allMatch(row -> row.matches("\\d{4}-\\d\\d-\\d\\d \\d\\d:\\d\\d:\\d\\d\\.\\d{3},.*"));
     assertThat(member.json("/api/tocsin/v1/history?event=delivered").findValues("firing"))
         .isNotEmpty();
   }

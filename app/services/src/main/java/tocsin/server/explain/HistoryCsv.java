@@ -2,6 +2,9 @@ package tocsin.server.explain;
 
 import java.io.IOException;
 import java.io.Writer;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import tocsin.history.Event;
 
@@ -9,8 +12,15 @@ import tocsin.history.Event;
 public final class HistoryCsv {
   private static final int PAGE = 5_000;
 
-  /// A spreadsheet would take such a cell for a formula, a number or a date.
-  private static final Pattern NOT_TEXT = Pattern.compile("\\s*[=+@\\-.\\d].*", Pattern.DOTALL);
+  /// A spreadsheet would take such a cell for a formula, a number, a date or a truth value.
+  private static final Pattern NOT_TEXT =
+      Pattern.compile(
+          "\\s*([=+@\\-.(\\p{Sc}\\d].*|true|false|(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)[a-z]*\\W*\\d.*)",
+          Pattern.DOTALL | Pattern.CASE_INSENSITIVE);
+
+  /// Spreadsheets take no time with a zone for a date.
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
   private HistoryCsv() {}
 
@@ -30,7 +40,7 @@ public final class HistoryCsv {
                 Event event = line.event();
                 row(
                     out,
-                    event.at().toString(),
+                    TIME.format(event.at()),
                     line.title(),
                     line.status(),
                     line.alertName(),

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
+import tocsin.incident.Note;
+import tocsin.incident.Notes;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Labels;
 import tocsin.server.fixture.VirtualMember;
@@ -310,5 +313,78 @@ class FormsTest {
 
     assertThat(refused.statusCode()).isEqualTo(404);
     assertThat(refused.body()).contains("No selected alert is firing", "value=\"restarted\"");
+  }
+
+  private String pageByHand(Optional<Alert> about) throws Exception {
+    site.member.connectTeamX();
+    var page =
+        site.member.services().pages().page(Optional.empty(), "team-x", "ana", "Is it up?", about);
+    return "?alerts=" + new AlertReference.Listed(Set.of(page.alert()), Long.MAX_VALUE).encode();
+  }
+
+  @Test
+  void aPageByHandShowsItsQuestionAndThenItsAnswer() throws Exception {
+    String link = "/actions/acknowledge" + pageByHand(Optional.empty());
+    assertThat(site.get(link).body()).contains("Answer the page", "ana paged team-x: Is it up?");
+
+    assertThat(site.follow(post(link, "createdBy=ben&comment=It+is")))
+        .contains("Is it up?", "ben has answered: It is")
+        .doesNotContain("Nothing to acknowledge", "Details");
+    assertThat(site.get("/respond").body()).contains("answered by ben</span> It is");
+  }
+
+  @Test
+  void aPageByHandCannotBeSilenced() throws Exception {
+    String link = "/actions/silence" + pageByHand(Optional.empty());
+
+    assertThat(site.get(link).body())
+        .contains("Acknowledge it to answer")
+        .doesNotContain("id=\"action\"");
+    assertThat(post(link, "createdBy=ben&comment=later&duration=1h").statusCode()).isEqualTo(422);
+    assertThat(site.member.silences()).hasSize(1);
+  }
+
+  @Test
+  void theAnswerToAPageIsNoNoteThatAPersonWrote() throws Exception {
+    Alert alert = fire("DiskFull", "critical", 1);
+    post("/respond", "alert=" + alert.fingerprint() + "&createdBy=ana&text=Growing+it");
+    post("/actions/acknowledge" + pageByHand(Optional.of(alert)), "createdBy=ben");
+
+    Notes notes = site.member.services().member().pipeline().pipeline().responders().notes();
+    assertThat(notes.of(List.of(alert))).hasSize(2);
+    assertThat(notes.writtenOn(List.of(alert))).map(Note::text).containsExactly("Growing it");
+  }
+
+  @Test
+  void aNoteReachesTheGroupOfAnAlertThatHasResolved() throws Exception {
+    Alert other = fire("DiskFull", "critical", 1);
+    String note = "&createdBy=ana&text=Growing+it";
+    String alerts = "alert=0123456789abcdef&alert=" + other.fingerprint();
+
+    assertThat(site.follow(post("/respond", alerts + note)))
+        .contains("Added the note to 1 alert", ": Growing it");
+    assertThat(post("/respond", alerts + note + "&only=true").statusCode()).isEqualTo(422);
+    assertThat(post("/respond", "alert=0123456789abcdef" + note).body())
+        .contains(">Growing it</textarea>");
+  }
+
+  /// Only the version in which the user saw a thing may be expired or deleted.
+  @Test
+  void everyFormThatEndsSomethingNamesWhatItSaw() throws Exception {
+    int checked = 0;
+    try (var files =
+        Files.newDirectoryStream(Path.of("src/main/resources/tocsin/server/ui"), "*.mustache")) {
+      for (Path file : files) {
+        for (var form :
+            Pattern.compile("(?s)<form [^>]*/(expire|delete)[^>]*>.*?</form>")
+                .matcher(Files.readString(file))
+                .results()
+                .toList()) {
+          assertThat(form.group()).as("%s", file).contains("name=\"version\"");
+          checked++;
+        }
+      }
+    }
+    assertThat(checked).isGreaterThan(2);
   }
 }

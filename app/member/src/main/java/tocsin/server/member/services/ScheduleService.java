@@ -10,6 +10,7 @@ import tocsin.labels.Scope;
 import tocsin.loop.EventLoop;
 import tocsin.oncall.Calendars;
 import tocsin.oncall.OverrideEffect;
+import tocsin.oncall.Person;
 import tocsin.oncall.Roster;
 import tocsin.oncall.Rosters;
 import tocsin.oncall.Schedule;
@@ -42,6 +43,19 @@ public final class ScheduleService {
   /// Whether no team has a schedule.
   public boolean isEmpty() {
     return rosters.isEmpty();
+  }
+
+  /// The server's schedules that a scope does not show, and in which a login takes part.
+  public List<Roster> hiddenWith(Optional<Scope> scope, String login) {
+    return rosters.all().stream()
+        .filter(each -> each.schedule().scope().isEmpty() && !each.schedule().isVisibleTo(scope))
+        .filter(each ->
+            each.schedule()
+                .find(login)
+                .map(Person::name)
+                .filter(each.participants()::contains)
+                .isPresent())
+        .toList();
   }
 
   public List<Roster> list(Optional<Scope> scope) {

@@ -151,6 +151,9 @@ public final class ActionPage {
     }
     List<Labels> alerts = actions().firing(selector.get());
     Map<Fingerprint, String> handling = actions().handling(selector.get());
+    boolean isPage = actions().pages(selector.get()).findAny().isPresent();
+    boolean isRefused = isPage && action.equals(SILENCE) && !alerts.isEmpty();
+    String ended = alerts.isEmpty() ? actions().notFiring(selector.get()) : "";
     var model =
         new Model(
             action.equals(SILENCE),
@@ -158,13 +161,17 @@ public final class ActionPage {
             rows(alerts, handling),
             alerts.size() > MAX_ROWS,
             rows(actions().newer(selector.get()), handling),
-            alerts.isEmpty() ? actions().notFiring(selector.get()) : "",
+            isRefused ? MessageActions.PAGES_ARE_NOT_SILENCED : ended,
             Caller.current().grant(Role.EDITOR).isPresent());
-    String title =
-        alerts.isEmpty()
-            ? "Nothing to " + action
-            : (model.silences() ? "Silence " : "Acknowledge ")
-                + MessageActions.count(alerts.size());
+    String title;
+    if (isPage) {
+      title = alerts.isEmpty() ? "The page has ended" : "Answer the page";
+    } else if (alerts.isEmpty()) {
+      title = "Nothing to " + action;
+    } else {
+      title =
+          (model.silences() ? "Silence " : "Acknowledge ") + MessageActions.count(alerts.size());
+    }
     return RequestScope.within(
         actions().scope(),
         () ->

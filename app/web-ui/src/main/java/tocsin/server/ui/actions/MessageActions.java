@@ -11,12 +11,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
+import tocsin.alert.DirectAlerts;
 import tocsin.integration.AlertReference;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.pipeline.AlertView;
+import tocsin.pipeline.PagesByHand;
 import tocsin.routing.Route;
 import tocsin.server.member.services.AckService;
 import tocsin.server.member.services.AlertFilter;
@@ -31,6 +33,8 @@ import tocsin.silence.SilenceRequest;
 ///
 /// @param scope what it acts on; empty for everything
 public record MessageActions(Services services, Optional<Scope> scope) {
+  static final String PAGES_ARE_NOT_SILENCED =
+      "A silence does not stop a page that a person has sent. Acknowledge it to answer.";
 
   /// A request that is repeated within this time updates its silences instead of adding more.
   private static final Duration REPEAT_WINDOW = Duration.ofMinutes(5);
@@ -44,8 +48,30 @@ public record MessageActions(Services services, Optional<Scope> scope) {
     return new MessageActions(services, other);
   }
 
+  /// The open or answered pages by hand that a message was sent for.
+  Stream<PagesByHand.Sent> pages(AlertReference selector) throws InterruptedException {
+    return selector instanceof AlertReference.Listed listed
+        ? services.pages().recent(scope).stream()
+            .filter(page -> listed.alerts().contains(page.alert()))
+        : Stream.empty();
+  }
+
+  private static String question(PagesByHand.Sent page) {
+    return page.by() + " paged " + page.receiver() + ": " + page.note();
+  }
+
   /// For the user, if no alert is left to act on.
   String notFiring(AlertReference selector) throws InterruptedException {
+    Optional<PagesByHand.Sent> answered =
+        pages(selector).filter(page -> !page.answeredBy().isEmpty()).findFirst();
+    if (answered.isPresent()) {
+      PagesByHand.Sent page = answered.get();
+      return "%s\n%s has answered%s"
+          .formatted(
+              question(page),
+              page.answeredBy(),
+              page.answer().isEmpty() ? "." : ": " + page.answer());
+    }
     if (!newer(selector).isEmpty()) {
       return "The incident of this message has ended, and a new one is firing. It was left"
           + " alone.";
@@ -91,6 +117,7 @@ public record MessageActions(Services services, Optional<Scope> scope) {
   /// What colleagues have done about the matching alerts, by alert.
   Map<Fingerprint, String> handling(AlertReference selector) throws InterruptedException {
     var notes = new HashMap<Fingerprint, String>();
+    pages(selector).forEach(page -> notes.put(page.alert(), question(page)));
     matching(selector)
         .filter(view -> !view.status().silencedBy().isEmpty())
         .forEach(view -> notes.put(view.alert().fingerprint(), "It is silenced already."));
@@ -128,6 +155,9 @@ public record MessageActions(Services services, Optional<Scope> scope) {
     List<Labels> alerts = firing(request.alerts());
     if (alerts.isEmpty()) {
       throw new RejectedException(notFiring(request.alerts()));
+    }
+    if (alerts.stream().anyMatch(DirectAlerts::isPage)) {
+      throw new RejectedException(PAGES_ARE_NOT_SILENCED);
     }
     List<List<Matcher>> plan = plan(alerts);
     List<SilenceView> recent =

@@ -36,6 +36,7 @@ import tocsin.server.ui.page.Rendering;
 public final class RespondPage {
   private static final int MAX_NOTES = 100;
   private static final int MAX_PAGES = 20;
+  private static final int MAX_OTHERS = 20;
 
   private final AckService acks;
   private final PageService pages;
@@ -49,8 +50,14 @@ public final class RespondPage {
     this.render = render;
   }
 
+  /// @param others stand for the group if the alert resolves while the form is open
   record Subject(
-      String fingerprint, String name, int count, boolean hasOthers, List<Dated<Note>> notes) {}
+      String fingerprint,
+      String name,
+      int count,
+      boolean hasOthers,
+      List<Fingerprint> others,
+      List<Dated<Note>> notes) {}
 
   record Dated<T>(T item, Ago ago) {}
 
@@ -82,7 +89,8 @@ public final class RespondPage {
     try {
       String done = body.containsKey("question") ? pageSomebody(form) : addNote(form);
       snapshots.invalidate();
-      return Notice.done(uri, Link.to("respond").with("alert", form.get("alert")).toString(), done);
+      String next = alert(form).map(each -> each.fingerprint().toString()).orElse("");
+      return Notice.done(uri, Link.to("respond").with("alert", next).toString(), done);
     } catch (IllegalArgumentException e) {
       return render.answer(
           422, page(form, "Nothing was sent or saved: " + e.getMessage() + "."), uri, headers);
@@ -118,9 +126,18 @@ public final class RespondPage {
     return text.strip();
   }
 
+  /// The first alert of a form that still fires.
   private Optional<Alert> alert(Fields form) throws InterruptedException {
-    Optional<Fingerprint> id = Snapshot.parseFingerprint(form.get("alert"));
-    return id.isEmpty() ? Optional.empty() : acks.firing(RequestScope.current(), id.get());
+    int candidates = form.get("only").isEmpty() ? 1 + MAX_OTHERS : 1;
+    for (String text : form.all("alert").stream().limit(candidates).toList()) {
+      Optional<Fingerprint> id = Snapshot.parseFingerprint(text);
+      Optional<Alert> alert =
+          id.isEmpty() ? Optional.empty() : acks.firing(RequestScope.current(), id.get());
+      if (alert.isPresent()) {
+        return alert;
+      }
+    }
+    return Optional.empty();
   }
 
   private Rendering.Page page(Fields form, String problem) throws InterruptedException {
@@ -152,6 +169,11 @@ public final class RespondPage {
         alert.title(),
         group.size(),
         group.size() > 1,
+        group.stream()
+            .filter(id -> !id.equals(alert.fingerprint()))
+            .sorted()
+            .limit(MAX_OTHERS)
+            .toList(),
         acks.notes(RequestScope.current()).reversed().stream()
             .filter(note -> note.among(group).findAny().isPresent())
             .limit(MAX_NOTES)

@@ -57,6 +57,7 @@ public final class HistoryPage {
   /// The links are empty where there is no such page.
   ///
   /// @param unfolded the link to the same search with routine events
+  /// @param word the filter, if it is a single word that has found nothing
   record Listing(
       List<Timeline.Step> steps,
       List<String> warnings,
@@ -65,7 +66,8 @@ public final class HistoryPage {
       String export,
       String csv,
       String timeline,
-      String unfolded) {}
+      String unfolded,
+      String word) {}
 
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
@@ -125,7 +127,10 @@ public final class HistoryPage {
         export.toString(),
         export.with("format", "csv").toString(),
         link("timeline", parameters).with("filter", parameters.text("filter")).toString(),
-        selection.equals(MAIN) ? self(parameters, ALL).toString() : "");
+        selection.equals(MAIN) ? self(parameters, ALL).toString() : "",
+        page.lines().isEmpty() && parameters.text("filter").matches("[^=~\\s]+")
+            ? parameters.text("filter")
+            : "");
   }
 
   /// `main`, `all` or a kind. The history of one alert is complete by default.

@@ -253,6 +253,7 @@ public final class OnCallPage {
             Paging.page(query.get("page")),
             SCHEDULES_PER_PAGE,
             page -> Link.to("on-call").with("person", person).with("page", Integer.toString(page)));
+    List<Roster> hidden = schedules.hiddenWith(RequestScope.current(), login);
     boolean single = rosters.size() == 1;
     var views = new ArrayList<ScheduleView>();
     for (Roster each : cut.items()) {
@@ -274,9 +275,9 @@ public final class OnCallPage {
             "schedules",
             only.isPresent(),
             single ? details(rosters.getFirst(), isAway ? Map.of() : input, now) : null,
-            only.isPresent() || rosters.isEmpty()
+            only.isPresent() || (rosters.isEmpty() && hidden.isEmpty())
                 ? null
-                : PersonalShifts.of(rosters, person, login, now),
+                : PersonalShifts.of(rosters, hidden, person, login, now),
             isAway ? input : Map.of(),
             Excerpt.of(HeartbeatRow.of(statuses, now, MAX_ITEMS + 1)),
             Excerpt.of(

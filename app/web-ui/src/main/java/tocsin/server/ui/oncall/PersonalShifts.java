@@ -27,7 +27,10 @@ record PersonalShifts(
   /// Finds the shifts.
   ///
   /// @param chosen a name or alias; empty for that of the login
-  static PersonalShifts of(List<Roster> rosters, String chosen, String login, Instant now) {
+  /// @param rosters those that the user may see
+  /// @param hidden the others, of which only the login's own shifts are shown
+  static PersonalShifts of(
+      List<Roster> rosters, List<Roster> hidden, String chosen, String login, Instant now) {
     String wanted = chosen.isEmpty() ? login : chosen;
     var names = new TreeSet<String>();
     var rows = new ArrayList<Row>();
@@ -36,6 +39,12 @@ record PersonalShifts(
       nameIn(List.of(roster), wanted)
           .filter(roster.participants()::contains)
           .ifPresent(name -> rows.addAll(shifts(roster, name, now)));
+    }
+    for (Roster roster : chosen.isEmpty() ? hidden : List.<Roster>of()) {
+      nameIn(List.of(roster), login)
+          .ifPresent(name ->
+              shifts(roster, name, now)
+                  .forEach(row -> rows.add(new Row(row.schedule(), "on-call", row.span()))));
     }
     rows.sort(Comparator.comparing(row -> row.span().from().iso()));
     String person = nameIn(rosters, wanted).orElse("");

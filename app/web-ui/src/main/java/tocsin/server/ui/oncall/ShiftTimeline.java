@@ -11,6 +11,7 @@ import java.util.Locale;
 import tocsin.oncall.Roster;
 import tocsin.oncall.Shift;
 import tocsin.server.ui.page.Ago;
+import tocsin.server.ui.page.Phrases;
 
 /// The shifts and gaps of a schedule's next weeks. The page lists them, and `on-call.js` draws that
 /// list, because only the browser knows where its days begin.
@@ -18,13 +19,15 @@ import tocsin.server.ui.page.Ago;
 /// @param truncated whether later periods are left out
 record ShiftTimeline(Instant now, int weeks, List<Period> periods, boolean truncated) {
   private static final int MAX_PERIODS_PER_WEEK = 200;
+  private static final Duration LONGEST_SHIFT = Duration.ofDays(93);
 
   /// A shift or a gap.
   ///
   /// @param person empty for a gap
   /// @param colour the person's number, which is the same in all schedules of a file
   /// @param kind `gap`, or why the person is on call
-  record Period(String person, int colour, String kind, Span span) {
+  /// @param ends also if that is after the span
+  record Period(String person, int colour, String kind, Span span, Instant ends) {
     /// The query that fills in an override for this shift.
     String handOver() {
       return "remove="
@@ -32,7 +35,7 @@ record ShiftTimeline(Instant now, int weeks, List<Period> periods, boolean trunc
           + "&startsAt="
           + span.from().iso()
           + "&endsAt="
-          + span.to().iso();
+          + Phrases.time(ends);
     }
   }
 
@@ -69,7 +72,10 @@ record ShiftTimeline(Instant now, int weeks, List<Period> periods, boolean trunc
               shift.person(),
               colour,
               shift.source().name().toLowerCase(Locale.ROOT),
-              Span.of(shift.startsAt(), shift.endsAt(), now, end)));
+              Span.of(shift.startsAt(), shift.endsAt(), now, end),
+              shift.endsAt().isBefore(end)
+                  ? shift.endsAt()
+                  : endAfter(end, shift.person(), roster)));
     }
     if (covered.isBefore(end)) {
       periods.add(gap(Span.of(covered, end, now, end)));
@@ -77,7 +83,11 @@ record ShiftTimeline(Instant now, int weeks, List<Period> periods, boolean trunc
     return new ShiftTimeline(now, weeks, periods, false);
   }
 
+  private static Instant endAfter(Instant horizon, String person, Roster roster) {
+    return roster.first(horizon, LONGEST_SHIFT, people -> !people.contains(person)).orElse(horizon);
+  }
+
   private static Period gap(Span span) {
-    return new Period("", 0, "gap", span);
+    return new Period("", 0, "gap", span, Instant.EPOCH);
   }
 }

@@ -14,8 +14,11 @@ import jakarta.ws.rs.core.UriInfo;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import tocsin.integration.WordingException;
 import tocsin.labels.Labels;
@@ -144,9 +147,7 @@ public final class ReceiverPage {
     String notice =
         switch (form.field("do")) {
           case "test" ->
-              receivers.test(RequestScope.current(), form.name()).orElse(List.of()).stream()
-                  .map(ReceiverPage::testResult)
-                  .collect(Collectors.joining("\n"));
+              testResults(receivers.test(RequestScope.current(), form.name()).orElse(List.of()));
           case "retry" -> decide(form, OutboxEntry.State.ASKED, "Retrying");
           case "drop" -> decide(form, OutboxEntry.State.DROPPED, "Discarded");
           default -> "";
@@ -171,12 +172,25 @@ public final class ReceiverPage {
     }
   }
 
+  /// A notice has little room, so failures come first, and equal results share a line.
+  private static String testResults(List<Tested> tests) {
+    var places = new LinkedHashMap<String, StringJoiner>();
+    tests.stream()
+        .sorted(Comparator.comparing(test -> test.delivery() instanceof Delivered))
+        .forEach(test ->
+            places
+                .computeIfAbsent(testResult(test), _ -> new StringJoiner(", "))
+                .add(test.place().toString()));
+    return places.entrySet().stream()
+        .map(each -> "Test message to " + each.getValue() + ": " + each.getKey())
+        .collect(Collectors.joining("\n"));
+  }
+
   private static String testResult(Tested test) {
-    String place = "Test message to " + test.place();
     return switch (test.delivery()) {
-      case Delivered delivered -> place + ": delivered " + delivered.reply();
-      case Retryable(_, _, String cause, _) -> place + ": failed " + cause;
-      case Refused(var _, String cause) -> place + ": refused " + cause;
+      case Delivered delivered -> "delivered " + delivered.reply();
+      case Retryable(_, _, String cause, _) -> "failed " + cause;
+      case Refused(var _, String cause) -> "refused " + cause;
     };
   }
 

@@ -18,7 +18,7 @@ function remember() {
 const run = debounce(0, () => {
   const fields = new URLSearchParams([...new FormData(form)].filter(([, value]) => value));
   shownSearch = `?${fields}`;
-  if (shownSearch !== location.search) history.pushState(null, "", shownSearch);
+  if (shownSearch !== location.search) history.pushState(null, "", shownSearch + location.hash);
   remember();
   output.load("graph", fields);
 });

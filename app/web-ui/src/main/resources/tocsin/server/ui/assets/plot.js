@@ -1,6 +1,6 @@
 // Draws the figure of a query result with uPlot. Zooming dispatches a "zoom" event with the new range in milliseconds.
 import { element } from "./dom.js";
-import { formatTime, isUtc } from "./time.js";
+import { formatDuration, formatTime, isUtc } from "./time.js";
 
 const COLOURS = ["#3b82f6", "#e8830c", "#1fa463", "#9b6bf2", "#12a3b8", "#dd5aa5", "#a99400", "#7d8aa0", "#a9714b", "#6366f1"];
 const PREFIXES = [[1e15, "P"], [1e12, "T"], [1e9, "G"], [1e6, "M"], [1e3, "k"]];
@@ -137,8 +137,10 @@ export class Plot {
   #showValues({ cursor: { idx }, data: [times, ...series] }) {
     this.#time.textContent = idx == null ? "Latest values" : formatTime(new Date(times[idx]));
     series.forEach((values, index) => {
-      const value = idx == null ? values.findLast((each) => each !== null) : values[idx];
-      this.#legend[index].lastChild.textContent = value == null ? "–" : Number.isInteger(value) ? value : Number(value.toPrecision(12));
+      const at = idx ?? values.findLastIndex((each) => each !== null);
+      const value = values[at];
+      const age = idx == null && at < times.length - 1 ? ` (${formatDuration(this.#data.end - times[at])} before the end)` : "";
+      this.#legend[index].lastChild.textContent = value == null ? "–" : (Number.isInteger(value) ? value : Number(value.toPrecision(12))) + age;
     });
   }
 

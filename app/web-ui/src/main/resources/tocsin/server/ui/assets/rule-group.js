@@ -2,6 +2,7 @@
 import { one } from "./dom.js";
 import { warnBeforeLeaving } from "./forms.js";
 import { expressionField, Output } from "./query.js";
+import { formatDuration } from "./time.js";
 
 const form = one("#group");
 const { text, rule, expression } = form.elements;
@@ -21,8 +22,11 @@ function run() {
     form.action = form.action.replace(GRAPH, "");
     return;
   }
-  output.load("graph", { "g0.expr": expression.value, "g0.tab": "0", "g0.range_input": "6h", scope: one("#result").dataset.scope });
+  draw({ "g0.range_input": "6h" });
 }
+
+const draw = (range) => output.load("graph", { "g0.expr": expression.value, "g0.tab": "0", ...range, scope: one("#result").dataset.scope });
+one("#result").addEventListener("zoom", ({ detail: { start, end } }) => draw({ "g0.range_input": formatDuration(end - start), "g0.end_input": new Date(end).toISOString() }));
 
 form.addEventListener("submit", (event) => {
   const leftOut = ["save", "check", "replay"].includes(event.submitter?.value) && isEdited();

@@ -51,7 +51,8 @@ function excerpt({ text, lower }, words, phrase) {
 }
 
 function search() {
-  const phrase = field.value.trim().toLowerCase();
+  // A flag is often pasted with its value.
+  const phrase = field.value.trim().toLowerCase().replace(/(--[\w.-]+)=\S*/g, "$1");
   const words = wordsOf(phrase);
   const found = (words.length ? sections : [])
     .map((section) => ({ section, points: score(section, words, phrase) }))
