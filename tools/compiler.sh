@@ -72,5 +72,5 @@ choose_command_options() {
   --version | -h | --help* | --completion-*) ;;
   -* | server | alertmanager | demo | train | kubernetes | replay | test | tsdb | export | restore) return 0 ;;
   esac
-  short=1 options='-XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:-AOTReplayTraining -Xmn32m'
+  short=1 options='-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-UsePerfData -XX:-AOTReplayTraining -Xmn32m'
 }
