@@ -13,9 +13,9 @@ import tocsin.incident.Acknowledgement;
 import tocsin.labels.Labels;
 import tocsin.pipeline.AlertView;
 
-/// An alert in one notification group, with what filtering and sorting need.
+/// An alert, with what filtering and sorting need.
 ///
-/// @param index identifies the alert within its snapshot; the same in all its groups
+/// @param index identifies the alert within its snapshot
 public record ListedAlert(
     int index,
     AlertView view,
@@ -45,16 +45,11 @@ public record ListedAlert(
     return ack.isEmpty() && !state.isSuppressed();
   }
 
-  /// Keeps one occurrence of each alert: the first that is not muted, if there is one.
+  /// Keeps the first occurrence of each alert.
   static List<ListedAlert> distinct(Stream<ListedAlert> alerts) {
     var distinct = new LinkedHashMap<Integer, ListedAlert>();
-    alerts.forEachOrdered(alert -> distinct.merge(alert.index(), alert, ListedAlert::orUnmuted));
+    alerts.forEachOrdered(alert -> distinct.putIfAbsent(alert.index(), alert));
     return new ArrayList<>(distinct.values());
-  }
-
-  /// This occurrence of an alert, unless only the other one can notify.
-  ListedAlert orUnmuted(ListedAlert other) {
-    return state.isSuppressed() && !other.state.isSuppressed() ? other : this;
   }
 
   /// The labels that all the alerts share. The list must not be empty.

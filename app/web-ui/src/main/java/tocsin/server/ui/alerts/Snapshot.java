@@ -1,9 +1,13 @@
 package tocsin.server.ui.alerts;
 
+import static java.util.Objects.requireNonNull;
+
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +23,8 @@ import tocsin.pipeline.GroupView;
 
 /// All alerts at one time.
 ///
-/// @param alerts each alert once, as firing if any of its routes is not muted
+/// @param alerts each alert once. It has one state in all its groups: firing, if any of its routes
+///   is not muted
 /// @param silenceNames the author and comment of each silence that mutes an alert, by ID
 public record Snapshot(
     Instant at,
@@ -38,37 +43,47 @@ public record Snapshot(
       Map<Fingerprint, Acknowledgement> acks,
       Map<String, String> silenceNames,
       List<Note> notes) {
-    var groups = new ArrayList<NotificationGroup>();
     var alerts = new ArrayList<ListedAlert>();
     var byFingerprint = new HashMap<Fingerprint, ListedAlert>();
     var names = new HashSet<String>();
+    for (AlertView view : leastMuted(views)) {
+      Fingerprint fingerprint = view.alert().fingerprint();
+      var alert =
+          new ListedAlert(
+              alerts.size(),
+              view,
+              DisplayState.of(view.status()),
+              Severity.of(view.alert().labels()),
+              Severity.rank(view.alert().labels().get("severity")),
+              view.alert().startsAt(),
+              Optional.ofNullable(acks.get(fingerprint)));
+      alerts.add(alert);
+      byFingerprint.put(fingerprint, alert);
+      names.add(view.alert().name());
+    }
+    var groups = new ArrayList<NotificationGroup>();
     for (GroupView group : views) {
-      var members = new ArrayList<ListedAlert>(group.alerts().size());
-      for (AlertView view : group.alerts()) {
-        Fingerprint fingerprint = view.alert().fingerprint();
-        ListedAlert known = byFingerprint.get(fingerprint);
-        var alert =
-            new ListedAlert(
-                known == null ? alerts.size() : known.index(),
-                view,
-                DisplayState.of(view.status()),
-                Severity.of(view.alert().labels()),
-                Severity.rank(view.alert().labels().get("severity")),
-                view.alert().startsAt(),
-                Optional.ofNullable(acks.get(fingerprint)));
-        members.add(alert);
-        if (known == null) {
-          alerts.add(alert);
-          byFingerprint.put(fingerprint, alert);
-          names.add(view.alert().name());
-        } else {
-          alerts.set(known.index(), known.orUnmuted(alert));
-          byFingerprint.put(fingerprint, known.orUnmuted(alert));
-        }
-      }
+      List<ListedAlert> members =
+          group.alerts().stream()
+              .map(view -> requireNonNull(byFingerprint.get(view.alert().fingerprint())))
+              .toList();
       groups.add(new NotificationGroup(group.labels(), group.receiver(), members));
     }
     return new Snapshot(at, groups, alerts, byFingerprint, names, silenceNames, notes);
+  }
+
+  /// Each alert once: as a route has it that can notify, or else as its first route has it.
+  private static Collection<AlertView> leastMuted(List<GroupView> groups) {
+    var chosen = new LinkedHashMap<Fingerprint, AlertView>();
+    for (GroupView group : groups) {
+      for (AlertView view : group.alerts()) {
+        chosen.merge(
+            view.alert().fingerprint(),
+            view,
+            (first, later) -> DisplayState.of(later.status()).isSuppressed() ? first : later);
+      }
+    }
+    return chosen.values();
   }
 
   /// The latest note on any of some alerts, or an empty text.

@@ -47,5 +47,8 @@ final class SnapshotTest {
         .singleElement()
         .returns(DisplayState.FIRING, ListedAlert::state)
         .returns(true, ListedAlert::awaitsAck);
+    assertThat(all.groups())
+        .hasSize(2)
+        .allSatisfy(group -> assertThat(group.alerts()).isEqualTo(all.alerts()));
   }
 }
