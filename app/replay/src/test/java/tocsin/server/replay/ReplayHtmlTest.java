@@ -57,7 +57,7 @@ final class ReplayHtmlTest {
         .contains("<b>Warnings: ", "<p>a</p>")
         .contains(
             "<th>replay<td class=n>4<td class=n>1<td class=n>2<td class=n>3<td" + " class=n>1.5 s")
-        .contains("<span>2026-01-05T06:00</span>")
+        .contains("<span>2026-01-05 06:00</span>")
         .contains(
             "<b title=\"a\">a</b><div class=track><i class=\"f\""
                 + " style=\"left:50.000%;width:50.000%\"")
