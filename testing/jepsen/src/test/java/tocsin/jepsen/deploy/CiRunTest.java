@@ -51,7 +51,7 @@ final class CiRunTest {
         case $1 in %s esac
         """
             .formatted(folder.resolve("calls"), cases));
-    return shell("checkout/.ci/run " + arguments);
+    return shell("export RUN=$$; exec checkout/.ci/run " + arguments);
   }
 
   private List<String> calls() throws IOException {
@@ -73,6 +73,11 @@ final class CiRunTest {
   @Test
   void aFailureInTheBackgroundAloneFailsTheRun() throws IOException {
     assertThat(run("", "simulations) exit 1 ;;").status()).isOne();
+  }
+
+  @Test
+  void anInterruptedRunDoesNotPass() throws IOException {
+    assertThat(run("quick", "quick) sleep 1; kill $RUN; sleep 5 ;;").status()).isEqualTo(143);
   }
 
   @Test
