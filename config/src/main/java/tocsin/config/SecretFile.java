@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Scalar;
 
@@ -112,7 +113,7 @@ public record SecretFile(Scalar field, Path config) {
   }
 
   /// What is wrong with the file in a state, with its place, the consequence and the correction.
-  public Optional<String> problem(State state) {
+  public Optional<Problem> problem(State state) {
     String file = "the secret file " + quote(field.text());
     String consequence = ", so every request that needs it will fail; ";
     String message =
@@ -131,14 +132,11 @@ public record SecretFile(Scalar field, Path config) {
           case DIRECTORY -> file + " is a directory" + consequence + "name the file in it";
           case EMPTY -> file + " is empty" + consequence + "write the secret into it";
         };
-    return message.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            new Problems.Problem(field.file(), field.line(), field.path(), message).toString());
+    return message.isEmpty() ? Optional.empty() : Optional.of(Problem.at(field, message));
   }
 
   /// The same for its state now.
-  public Optional<String> problem() {
+  public Optional<Problem> problem() {
     return problem(state());
   }
 }

@@ -181,6 +181,7 @@ final class TeamConfigTest {
     assertThat(
             read("route: {receiver: a, routes: [{" + matcher + "}]}\nreceivers: [{name: a}]")
                 .warnings())
+        .map(Problems.Problem::message)
         .anyMatch(warning -> warning.contains("U+") && warning.contains("counts as text"));
   }
 
@@ -214,7 +215,7 @@ final class TeamConfigTest {
     String report =
         reader()
             .read(write("main.yml", text), text, problems)
-            .map(read -> String.join("\n", read.warnings()))
+            .map(read -> Problems.lines(read.warnings()))
             .orElseGet(problems::report);
 
     assertThat(report).contains("main.yml:2").doesNotContainIgnoringCase("planted");

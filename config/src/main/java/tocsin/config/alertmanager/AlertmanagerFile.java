@@ -56,7 +56,7 @@ public final class AlertmanagerFile {
   public record Read(
       PipelineConfig pipeline,
       String printed,
-      List<String> warnings,
+      List<Problem> warnings,
       NotificationTemplates wording,
       List<String> templates,
       Optional<TracingSettings> tracing,
@@ -179,7 +179,7 @@ public final class AlertmanagerFile {
       Path file, ConfigDocument document, MustacheFields mustache, Problems problems) {
     Fields fields = Fields.of(mustache.over(document.expanded()), problems);
     Path folder = file.toAbsolutePath().getParent();
-    var warnings = new ArrayList<String>();
+
     Path base = folder == null ? Path.of("") : folder;
     Optional<TracingSettings> tracing = fields.fields("tracing").flatMap(TracingReader::read);
     List<EventOutput.Named> eventOutputs =
@@ -189,12 +189,12 @@ public final class AlertmanagerFile {
       return Optional.empty();
     }
     SpellingLint.check(fields.node(), problems);
-    warnings.addAll(TemplateTexts.check(fields.node(), templates.get(), problems));
+    var warnings = new ArrayList<>(TemplateTexts.check(fields.node(), templates.get(), problems));
     var wording = new TemplateWording(new OnCallTemplates(templates.get(), onCall), externalUrl);
     Optional<PipelineConfig> pipeline = pipeline(fields, base, wording);
     pipeline.ifPresent(found -> warnings.addAll(RouteReader.warnings(found)));
-    problems.warnings().forEach(warning -> warnings.add(warning.toString()));
-    warnings.replaceAll(document.redaction());
+    warnings.addAll(problems.warnings());
+    warnings.replaceAll(warning -> warning.rewritten(document.redaction()));
     if (!problems.isEmpty()) {
       return Optional.empty();
     }

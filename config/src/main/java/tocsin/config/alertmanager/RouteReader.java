@@ -24,6 +24,7 @@ import tocsin.routing.Route;
 import tocsin.routing.RouteSpec;
 import tocsin.timeinterval.TimeInterval;
 import tocsin.yaml.Fields;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
 
 /// Reads the routing tree.
@@ -157,18 +158,19 @@ final class RouteReader {
   }
 
   /// Likely mistakes that do not prevent loading.
-  public static List<String> warnings(PipelineConfig config) {
-    var warnings = new ArrayList<String>();
+  public static List<Problem> warnings(PipelineConfig config) {
+    var warnings = new ArrayList<Problem>();
     config
         .route()
         .walk(route -> {
           if (route.repeatInterval().compareTo(route.groupInterval()) < 0
               && !isDeadMansSwitch(route)) {
             warnings.add(
-                "repeat_interval is less than group_interval. Notifications will"
-                    + " not repeat until the next group_interval. (route "
-                    + route.key()
-                    + ")");
+                Problem.of(
+                    "repeat_interval is less than group_interval. Notifications will"
+                        + " not repeat until the next group_interval. (route "
+                        + route.key()
+                        + ")"));
           }
         });
     return warnings;

@@ -163,8 +163,7 @@ public final class TeamRoutesReader {
       ReceiverReader receiverReader,
       Fields withGlobal) {
     TemplateTexts.check(fields.node(), wording.templates(), fields.problems())
-        .forEach(
-            warning -> fields.problems().warn(new Problems.Problem(source.file(), 0, "", warning)));
+        .forEach(fields.problems()::warn);
     Map<String, List<TimeInterval>> intervals = TimeIntervalReader.read(fields);
     List<Receiver> receivers = receiverReader.read(fields);
     List<InhibitRule> inhibitions = new InhibitReader(matchers).read(fields);

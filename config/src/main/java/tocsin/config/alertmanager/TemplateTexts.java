@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import tocsin.template.TemplateException;
 import tocsin.template.Templates;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
 
 /// Checks the inline templates of a configuration when it loads. Alertmanager finds such errors
@@ -23,7 +24,7 @@ final class TemplateTexts {
   private final Templates templates;
   private final SampleRendering samples;
   private final Problems problems;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Problem> warnings = new ArrayList<>();
 
   private TemplateTexts(Templates templates, Problems problems) {
     this.templates = templates;
@@ -32,7 +33,7 @@ final class TemplateTexts {
   }
 
   /// Returns the warnings for all templates under a node.
-  public static List<String> check(YamlNode top, Templates templates, Problems problems) {
+  public static List<Problem> check(YamlNode top, Templates templates, Problems problems) {
     var texts = new TemplateTexts(templates, problems);
     texts.look(top);
     return texts.warnings;
@@ -78,8 +79,6 @@ final class TemplateTexts {
   }
 
   private void warn(YamlNode.Scalar scalar, String reason) {
-    warnings.add(
-        "%s:%d: %s: this template will fail: %s"
-            .formatted(scalar.file(), scalar.line(), scalar.path(), reason));
+    warnings.add(Problem.at(scalar, "this template will fail: " + reason));
   }
 }

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import tocsin.config.variables.Variables;
 import tocsin.config.web.WebConfig.ClientAuth;
@@ -47,11 +46,12 @@ public final class WebConfigFile {
 
   private final Path file;
   private final boolean checkFiles;
-  private final Problems problems = new Problems();
+  private final Problems problems;
   private final GrantReader grants = new GrantReader();
 
-  private WebConfigFile(Path file, boolean checkFiles) {
+  private WebConfigFile(Path file, boolean checkFiles, Problems problems) {
     this.file = file;
+    this.problems = problems;
     this.checkFiles = checkFiles;
   }
 
@@ -64,27 +64,27 @@ public final class WebConfigFile {
     }
   }
 
-  /// Like [#reload(Path, WebConfig, Consumer)], without the warnings.
+  /// Like [#reload(Path, WebConfig, Problems)], without the warnings.
   public static WebConfig reload(Path file, WebConfig previous) throws BadFileException {
-    return reload(file, previous, _ -> {});
+    return reload(file, previous, new Problems());
   }
 
   /// Reads a changed file, without opening the files that it refers to. It is rejected if a blank
   /// or missing setting would widen access.
   ///
-  /// @param warnings is given each warning about a valid file, such as that it widens access
+  /// @param problems gets the errors and the warnings, such as that the file widens access
   /// @throws BadFileException with one error on each line
-  public static WebConfig reload(Path file, WebConfig previous, Consumer<String> warnings)
+  public static WebConfig reload(Path file, WebConfig previous, Problems problems)
       throws BadFileException {
-    return new WebConfigFile(file, false)
-        .read((blanks, next) -> blanks.checkReload(previous, next), warnings);
+    return new WebConfigFile(file, false, problems)
+        .read((blanks, next) -> blanks.checkReload(previous, next));
   }
 
   /// Reads the file and checks the files that it refers to.
   ///
   /// @throws BadFileException with one error on each line
-  static WebConfig readAndCheckFiles(Path file, Consumer<String> warnings) throws BadFileException {
-    return new WebConfigFile(file, true).read((_, _) -> {}, warnings);
+  static WebConfig readAndCheckFiles(Path file, Problems problems) throws BadFileException {
+    return new WebConfigFile(file, true, problems).read((_, _) -> {});
   }
 
   /// Whether a file that was rejected may be meant to keep strangers out. It may, unless it is
@@ -117,8 +117,7 @@ public final class WebConfigFile {
     }
   }
 
-  private WebConfig read(BiConsumer<BlankSettings, WebConfig> check, Consumer<String> warnings)
-      throws BadFileException {
+  private WebConfig read(BiConsumer<BlankSettings, WebConfig> check) throws BadFileException {
     Optional<YamlNode> top = YamlReader.read(file.toString(), text(file), problems);
     WebConfig config = top.map(node -> config(node)).orElse(WebConfig.OPEN);
     if (problems.isEmpty()) {
@@ -129,7 +128,7 @@ public final class WebConfigFile {
     if (!problems.isEmpty()) {
       throw new BadFileException(problems.report().strip());
     }
-    problems.warnings().forEach(warning -> warnings.accept(warning.toString()));
+
     return config;
   }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -15,6 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.config.web.WebConfigFile.BadFileException;
 import tocsin.labels.Scope;
+import tocsin.yaml.Problems;
 
 final class ScopedBindingsTest {
   private static final String FILE =
@@ -50,13 +50,14 @@ oidc:
 """;
 
   @TempDir private Path folder;
-  private final List<String> warnings = new ArrayList<>();
+  private Problems problems = new Problems();
 
   private WebConfig read(String text, WebConfig previous) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("web.yml"), text.replace("HASH", "$2y$10$" + ".".repeat(53)));
-    return WebConfigFile.reload(file, previous, warnings::add);
+    problems = new Problems();
+    return WebConfigFile.reload(file, previous, problems);
   }
 
   private WebConfig change(String before, String after) throws Exception {
@@ -79,7 +80,7 @@ oidc:
     assertThat(methods.tokens().getFirst().grant()).isEqualTo(grant(Role.SENDER, "db"));
     assertThat(methods.oidc().orElseThrow().roles().grantsOf(List.of("any")))
         .containsExactly(grant(Role.VIEWER, "public"));
-    assertThat(warnings).isEmpty();
+    assertThat(problems.warnings()).isEmpty();
   }
 
   @Test
@@ -149,7 +150,10 @@ public            | secret                 | default role is viewer for namespac
   void aWiderScopeIsReported(String before, String after, String warning) throws Exception {
     change(before, after);
 
-    assertThat(warnings).singleElement().asString().contains("wider than before", warning);
+    assertThat(problems.warnings())
+        .singleElement()
+        .asString()
+        .contains("wider than before", warning);
   }
 
   @Test
@@ -158,6 +162,6 @@ public            | secret                 | default role is viewer for namespac
     change("boss: admin", "boss: {role: admin, scope: {namespace: shop}}");
     change("role: editor", "role: sender");
 
-    assertThat(warnings).isEmpty();
+    assertThat(problems.warnings()).isEmpty();
   }
 }

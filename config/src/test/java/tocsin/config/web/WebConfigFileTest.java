@@ -10,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tocsin.config.web.WebConfigFile.BadFileException;
+import tocsin.yaml.Problems;
 
 class WebConfigFileTest {
   private static final String WRONG =
@@ -37,7 +38,7 @@ class WebConfigFileTest {
   }
 
   private static WebConfig read(Path file) throws BadFileException {
-    return WebConfigFile.readAndCheckFiles(file, _ -> {});
+    return WebConfigFile.readAndCheckFiles(file, new Problems());
   }
 
   private List<String> problems(String text) throws IOException {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.config.web.WebConfigFile.BadFileException;
+import tocsin.yaml.Problems;
 
 /// No blank or missing setting widens access, and every deliberate widening is reported.
 final class WebConfigReloadTest {
@@ -50,7 +50,7 @@ final class WebConfigReloadTest {
           """;
 
   @TempDir private Path folder;
-  private final List<String> warnings = new ArrayList<>();
+  private Problems problems = new Problems();
 
   private Path write(String text) throws Exception {
     return Files.writeString(
@@ -59,7 +59,8 @@ final class WebConfigReloadTest {
 
   private WebConfig edit(String before, String after) throws Exception {
     WebConfig previous = WebConfigFile.reload(write(before), WebConfig.OPEN);
-    return WebConfigFile.reload(write(after), previous, warnings::add);
+    problems = new Problems();
+    return WebConfigFile.reload(write(after), previous, problems);
   }
 
   @ParameterizedTest
@@ -82,7 +83,7 @@ final class WebConfigReloadTest {
     assertThatThrownBy(() -> edit(USERS, text)).hasMessageContaining("write {}");
 
     assertThat(edit(USERS, "{}").requiresAuthentication()).isFalse();
-    assertThat(warnings).singleElement().asString().contains("authentication is off");
+    assertThat(problems.warnings()).singleElement().asString().contains("authentication is off");
   }
 
   @ParameterizedTest
@@ -91,7 +92,7 @@ final class WebConfigReloadTest {
     WebConfig config = edit(USERS + "roles: {boss: admin}", USERS + roles);
 
     assertThat(List.of(config.role("boss"), config.role("reader"))).containsOnly(Role.VIEWER);
-    assertThat(warnings).isEmpty();
+    assertThat(problems.warnings()).isEmpty();
   }
 
   @ParameterizedTest
@@ -116,7 +117,7 @@ final class WebConfigReloadTest {
   @Test
   void noPrefixOfAFileMakesAnAdminOrDropsClientCertificates() throws Exception {
     WebConfig strict = edit(STRICT, STRICT);
-    assertThat(warnings).isEmpty();
+    assertThat(problems.warnings()).isEmpty();
     int accepted = 0;
     for (int length = 0; length < STRICT.length(); length++) {
       Path file = write(STRICT.substring(0, length));
@@ -153,14 +154,17 @@ final class WebConfigReloadTest {
   void aDeliberateWideningIsReported(String before, String after, String warning) throws Exception {
     edit(STRICT, STRICT.replace(before, after));
 
-    assertThat(warnings).singleElement().asString().contains("wider than before", warning);
+    assertThat(problems.warnings())
+        .singleElement()
+        .asString()
+        .contains("wider than before", warning);
   }
 
   @Test
   void aStartWarnsOfBlankSettingsAndOfASecondDocument() throws Exception {
-    LoadedWebConfig.load(write("basic_auth_users:\n---\n" + USERS), warnings::add);
+    LoadedWebConfig.load(write("basic_auth_users:\n---\n" + USERS), problems);
 
-    assertThat(String.join("\n", warnings))
+    assertThat(Problems.lines(problems.warnings()))
         .contains("more than one document", "basic_auth_users: is empty");
   }
 

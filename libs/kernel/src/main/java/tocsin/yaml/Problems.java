@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /// Collects the problems of configuration files, so that they are reported together.
 public final class Problems {
@@ -31,7 +32,7 @@ public final class Problems {
 
   /// One problem.
   ///
-  /// @param file the file as the user named it
+  /// @param file the file as the user named it; empty if the problem is in no one file
   /// @param line the line from 1 on; 0 when it concerns the file as a whole
   /// @param field the dotted path of the field, empty for none: `route.routes[0].group_wait`
   /// @param message what is wrong and what was expected
@@ -41,16 +42,35 @@ public final class Problems {
       message = Quotable.withoutUrlPasswords(message);
     }
 
+    /// A problem that is in no one file, or whose message names its place.
+    public static Problem of(String message) {
+      return new Problem("", 0, "", message);
+    }
+
+    /// A problem at a node.
+    public static Problem at(YamlNode node, String message) {
+      return new Problem(node.file(), node.line(), node.path(), message);
+    }
+
+    /// The same problem with a rewritten message.
+    public Problem rewritten(UnaryOperator<String> rewrite) {
+      return new Problem(file, line, field, rewrite.apply(message));
+    }
+
+    /// The field and the message.
+    public String text() {
+      return field.isEmpty() ? message : field + ": " + message;
+    }
+
     @Override
     public String toString() {
-      String place = line > 0 ? file + ":" + line : file;
-      return field.isEmpty() ? place + ": " + message : place + ": " + field + ": " + message;
+      return file.isEmpty() ? text() : file + (line > 0 ? ":" + line : "") + ": " + text();
     }
   }
 
   /// Adds a problem at a node.
   public void add(YamlNode at, String message) {
-    problems.add(new Problem(at.file(), at.line(), at.path(), message));
+    problems.add(Problem.at(at, message));
   }
 
   /// Adds a problem.
@@ -79,6 +99,11 @@ public final class Problems {
     return text.toString();
   }
 
+  /// One line for each, in the given order.
+  public static String lines(List<Problem> problems) {
+    return problems.stream().map(Problem::toString).collect(Collectors.joining("\n"));
+  }
+
   /// Adds a warning about something valid that is probably not intended.
   public void warn(Problem warning) {
     warnings.add(warning);
@@ -86,13 +111,13 @@ public final class Problems {
 
   /// Adds a warning at a node.
   public void warn(YamlNode at, String message) {
-    warn(new Problem(at.file(), at.line(), at.path(), message));
+    warn(Problem.at(at, message));
   }
 
   /// Adds a warning about something that earlier releases accepted in silence. It is not among the
   /// [#warnings], so that a strict check still passes.
   public void advise(YamlNode at, String message) {
-    advisories.add(new Problem(at.file(), at.line(), at.path(), message));
+    advisories.add(Problem.at(at, message));
   }
 
   /// The warnings added by [#advise], sorted by file and line.
@@ -106,7 +131,7 @@ public final class Problems {
   /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
   /// check, and is only a warning to the server.
   public void tolerate(YamlNode at, String message) {
-    var problem = new Problem(at.file(), at.line(), at.path(), message);
+    var problem = Problem.at(at, message);
     tolerated.add(problem);
     warnings.add(problem);
   }
@@ -131,8 +156,7 @@ public final class Problems {
   /// Rewrites the messages collected so far, to remove secrets from them.
   public void redact(UnaryOperator<String> redaction) {
     for (List<Problem> list : List.of(problems, warnings, tolerated, recovered, advisories)) {
-      list.replaceAll(each ->
-          new Problem(each.file(), each.line(), each.field(), redaction.apply(each.message())));
+      list.replaceAll(each -> each.rewritten(redaction));
     }
   }
 

@@ -92,7 +92,9 @@ record SubmittedRouting(
                     "",
                     like.onCall()));
     RoutingFragment submitted =
-        compiled.routing().orElseThrow(() -> new IllegalArgumentException(compiled.errors()));
+        compiled
+            .routing()
+            .orElseThrow(() -> new IllegalArgumentException(Problems.lines(compiled.errors())));
     String prefix = submitted.source().prefix();
     if (outline.isPresent()) {
       submitted = submitted.with(outline.get().receivers(prefix, MustacheFields.NONE));

@@ -20,6 +20,7 @@ import tocsin.problem.ProblemKind;
 import tocsin.server.files.FileWarnings;
 import tocsin.server.flags.Options;
 import tocsin.server.http.WebSecurity;
+import tocsin.yaml.Problems;
 
 /// Lists the errors and warnings of flags and files as problems. It also saves the web
 /// configuration that is in force.
@@ -82,7 +83,9 @@ public final class ConfigMonitor implements Detector {
       if (listed.merge(warning.team(), 1, Integer::sum) <= MAX_LISTED) {
         found.add(
             Problem.quiet(
-                    ProblemKind.CONFIG_WARNING, warning.text(), "Correct or remove the setting.")
+                    ProblemKind.CONFIG_WARNING,
+                    warning.problem().toString(),
+                    "Correct or remove the setting.")
                 .ownedBy(warning.team()));
       }
     }
@@ -92,9 +95,11 @@ public final class ConfigMonitor implements Detector {
   /// A viewer must not learn which token is easy to guess.
   private FileWarnings.Warning forViewers(String ofWeb) {
     return new FileWarnings.Warning(
-        security.requiresAuthentication()
-            ? "The web configuration has a likely mistake: " + LoadRecorder.errors(ofWeb, Set.of())
-            : ofWeb);
+        Problems.Problem.of(
+            security.requiresAuthentication()
+                ? "The web configuration has a likely mistake: "
+                    + LoadRecorder.errors(ofWeb, Set.of())
+                : ofWeb));
   }
 
   private void save(WebSecurity.Status web) {

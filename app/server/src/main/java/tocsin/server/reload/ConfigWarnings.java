@@ -17,6 +17,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.yaml.Problems.Problem;
 
 /// The [FileWarnings] on the configuration in force, and the warnings about flags. Thread-safe.
 public final class ConfigWarnings {
@@ -84,7 +85,7 @@ public final class ConfigWarnings {
     judged = running;
     TeamConfigs.InForce teams = config.teams().inForce();
     var found = new ArrayList<FileWarnings.Warning>();
-    beyondFiles(files.own()).forEach(text -> found.add(new FileWarnings.Warning(text)));
+    beyondFiles(files.own()).forEach(each -> found.add(new FileWarnings.Warning(each)));
     found.addAll(FileWarnings.of(files, teams, running.routing().pipeline()));
     found.addAll(FileWarnings.advisories(files, teams));
     current = found;
@@ -94,14 +95,14 @@ public final class ConfigWarnings {
   private static void log(FileWarnings.Warning warning) {
     LOG.atWarn()
         .addKeyValue("manual", "/manual/guides/configuration.html#warnings")
-        .log(warning.text());
+        .log(warning.problem().toString());
   }
 
   private List<FileWarnings.Warning> checkSecrets() {
     var stillUnreadable = new ArrayList<SecretFile>();
     var warnings = new ArrayList<FileWarnings.Warning>();
     for (SecretFile secret : unreadable) {
-      Optional<String> problem = secret.problem();
+      Optional<Problem> problem = secret.problem();
       if (problem.isPresent()) {
         stillUnreadable.add(secret);
         warnings.add(new FileWarnings.Warning(problem.get()));
@@ -111,8 +112,8 @@ public final class ConfigWarnings {
     return warnings;
   }
 
-  private List<String> beyondFiles(OwnFile own) {
-    var warnings = new ArrayList<>(options.warnings());
+  private List<Problem> beyondFiles(OwnFile own) {
+    var warnings = new ArrayList<>(options.warnings().stream().map(Problem::of).toList());
     FileWarnings.ofScopes(config.scopes(), labelOfRoles).ifPresent(warnings::add);
     if (!options.web().otlpReceiver() && own.sets("otlp")) {
       warnings.add(own.describe("otlp", "has no effect without --web.enable-otlp-receiver"));

@@ -22,6 +22,8 @@ import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// Reads and changes stored configuration, for the APIs and the console. Nothing is stored that
 /// could not be put in force. Methods block, and throw [ConfigException] if they refuse.
@@ -172,7 +174,7 @@ public final class ConfigService {
     Upload.checkSize(content.bytes());
     CompiledDocument compiled = teams.compile(document(key, content));
     if (!compiled.isValid()) {
-      throw ConfigException.invalid(compiled.errors());
+      throw ConfigException.invalid(Problems.lines(compiled.errors()));
     }
     // A gateway with one credential for all tenants must not let each read the others.
     for (RuleGroupSpec group : compiled.groups()) {
@@ -209,11 +211,10 @@ public final class ConfigService {
         Optional.of(content),
         edit,
         () -> {
-          teams
-              .check(compiled)
-              .ifPresent(reason -> {
-                throw ConfigException.invalid(reason);
-              });
+          List<Problem> objections = teams.check(compiled);
+          if (!objections.isEmpty()) {
+            throw ConfigException.invalid(Problems.lines(objections));
+          }
           return List.of(key);
         });
   }

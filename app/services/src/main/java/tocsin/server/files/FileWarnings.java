@@ -19,6 +19,7 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.yaml.Problems.Problem;
 
 /// The warnings about a configuration that has loaded. `check-config` prints them, and a member
 /// logs and lists them. The errors, which prevent a load, are those of [ServerFiles#read].
@@ -30,10 +31,10 @@ public final class FileWarnings {
   /// A setting that does not do what it seems to.
   ///
   /// @param team the one whose configuration has it
-  public record Warning(String text, Optional<Scope> team) {
+  public record Warning(Problem problem, Optional<Scope> team) {
     /// One about the server's own settings.
-    public Warning(String text) {
-      this(text, Optional.empty());
+    public Warning(Problem problem) {
+      this(problem, Optional.empty());
     }
   }
 
@@ -48,13 +49,13 @@ public final class FileWarnings {
   public static List<Warning> of(
       ServerFiles files, TeamConfigs.InForce teams, PipelineConfig pipeline) {
     var verdict = new FileWarnings(files, teams);
-    files.warnings().forEach(text -> verdict.warnings.add(new Warning(text)));
+    files.warnings().forEach(problem -> verdict.warnings.add(new Warning(problem)));
     files.unmatched().stream()
         .filter(each -> !each.isSpare())
-        .forEach(each -> verdict.warnings.add(new Warning(each.text())));
+        .forEach(each -> verdict.warnings.add(new Warning(each.warning())));
     for (CompiledDocument each : teams.documents()) {
       each.warnings()
-          .forEach(text -> verdict.warnings.add(new Warning(text, each.document().owner())));
+          .forEach(problem -> verdict.warnings.add(new Warning(problem, each.document().owner())));
     }
     verdict.checkStorages(files.own().settings().storages());
     files.own().settings().shadowRules().ifPresent(verdict::checkShadowRules);
@@ -65,22 +66,23 @@ public final class FileWarnings {
   /// The warnings that do not fail a strict check, because earlier releases did not give them.
   public static List<Warning> advisories(ServerFiles files, TeamConfigs.InForce teams) {
     var advisories = new ArrayList<Warning>();
-    files.advisories().forEach(text -> advisories.add(new Warning(text)));
+    files.advisories().forEach(problem -> advisories.add(new Warning(problem)));
     for (CompiledDocument document : teams.documents()) {
       document
           .advisories()
-          .forEach(text -> advisories.add(new Warning(text, document.document().owner())));
+          .forEach(problem -> advisories.add(new Warning(problem, document.document().owner())));
     }
     return advisories;
   }
 
   /// Warns if the roles of the web configuration tell teams apart by another label.
-  public static Optional<String> ofScopes(Scopes teams, Optional<String> labelOfRoles) {
+  public static Optional<Problem> ofScopes(Scopes teams, Optional<String> labelOfRoles) {
     return labelOfRoles
         .filter(label -> teams.enabled() && !label.equals(teams.label()))
         .map(label ->
             "roles are scoped by the label %s, and teams by %s, so these roles have no limits or tenants; set scopes.label"
-                .formatted(label, teams.label()));
+                .formatted(label, teams.label()))
+        .map(Problem::of);
   }
 
   private void checkStorages(Storages storages) {
@@ -153,6 +155,9 @@ public final class FileWarnings {
   private void warn(String key, String message, Optional<Scope> team) {
     warnings.add(
         new Warning(
-            team.isPresent() ? key + ": " + message : files.own().describe(key, message), team));
+            team.isPresent()
+                ? new Problem("", 0, key, message)
+                : files.own().describe(key, message),
+            team));
   }
 }

@@ -22,10 +22,11 @@ import tocsin.problem.ProblemSettings;
 import tocsin.problem.detect.LastResort;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
-import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// What a server would run from its files alone, with those of its teams. Unlike a server, this has
 /// no last valid version to fall back on, so a team's invalid file is an error.
@@ -39,10 +40,9 @@ public record JoinedFiles(
     }
   }
 
-  /// Parses the files of teams, and applies their limits.
-  ///
-  /// @throws IllegalArgumentException with one line for each error
-  public static JoinedFiles of(ServerFiles files, ExpressionSyntax syntax) {
+  /// Parses the files of teams, and applies their limits. Empty if there are problems.
+  public static Optional<JoinedFiles> of(
+      ServerFiles files, ExpressionSyntax syntax, Problems problems) {
     Settings own = files.own().settings();
     var teams =
         new TeamConfigs(
@@ -51,22 +51,24 @@ public record JoinedFiles(
             InstantSource.system());
     var accepted = new ArrayList<TeamDocument>();
 
-    var errors = new ArrayList<String>();
     teams.add(new Accepted(accepted));
     for (TeamDocument document : files.teamFiles()) {
-      CompiledDocument compiled = teams.compile(document);
-
-      teams.check(compiled).ifPresentOrElse(errors::add, () -> accepted.add(document));
+      List<Problem> errors = teams.check(teams.compile(document));
+      errors.forEach(problems::add);
+      if (errors.isEmpty()) {
+        accepted.add(document);
+      }
     }
-    if (!errors.isEmpty()) {
-      throw new IllegalArgumentException(String.join("\n", errors));
+    if (!problems.isEmpty()) {
+      return Optional.empty();
     }
     TeamConfigs.InForce added = teams.update();
     OnCallConfig onCall = added.addTo(own.onCall());
     PipelineConfig pipeline =
         join(files.routing(), added.fragments(), own.scopes(), false, own.problems()).pipeline();
-    return new JoinedFiles(
-        files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added);
+    return Optional.of(
+        new JoinedFiles(
+            files, pipeline.with(onCall.addTeamPolicies(pipeline.outbox())), onCall, added));
   }
 
   /// Adds the routes of teams and the last resort to a server's routing.
@@ -91,23 +93,24 @@ public record JoinedFiles(
 
   /// All that a member would warn of. No files will appear later, so a pattern that waits for them
   /// counts too.
-  public List<String> warnings() {
+  public List<Problem> warnings() {
     return Stream.of(
-            FileWarnings.of(server, teams, pipeline).stream().map(FileWarnings.Warning::text),
-            deadEnds().stream().map(DeadEnd::text),
+            FileWarnings.of(server, teams, pipeline).stream().map(FileWarnings.Warning::problem),
+            deadEnds().stream().map(DeadEnd::text).map(Problem::of),
             server.unmatched().stream()
                 .filter(UnmatchedPattern::isSpare)
-                .map(UnmatchedPattern::text))
-        .flatMap(texts -> texts)
+                .map(UnmatchedPattern::warning))
+        .flatMap(each -> each)
         .toList();
   }
 
   /// The warnings that do not fail a strict check. A missing secret file is not among them, because
   /// files are often checked on a machine that has no secrets.
-  public List<String> advisories() {
-    var advisories = new ArrayList<String>();
-    FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.text()));
-    advisories.addAll(OnCallAdvice.of(onCall, reach(), Instant.now()));
+  public List<Problem> advisories() {
+    var advisories = new ArrayList<Problem>();
+    FileWarnings.advisories(server, teams).forEach(advisory -> advisories.add(advisory.problem()));
+    OnCallAdvice.of(onCall, reach(), Instant.now())
+        .forEach(text -> advisories.add(Problem.of(text)));
     for (SecretFile secret : server.secrets()) {
       SecretFile.State state = secret.state();
       if (state != SecretFile.State.MISSING) {

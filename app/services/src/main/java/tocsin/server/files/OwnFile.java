@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import tocsin.config.settings.Settings;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
 
 /// `tocsin.yml`, which is read first because it names other files.
@@ -26,10 +27,8 @@ public record OwnFile(Optional<Path> path, String text, Settings settings) {
   }
 
   /// A message about a key such as `storage.groups[0]`, with its file and line.
-  public String describe(String key, String message) {
-    return new Problems.Problem(
-            path.map(Path::toString).orElse("tocsin.yml"), line(key), key, message)
-        .toString();
+  public Problem describe(String key, String message) {
+    return new Problem(path.map(Path::toString).orElse("tocsin.yml"), line(key), key, message);
   }
 
   /// Whether the file has such a key.

@@ -18,6 +18,7 @@ import tocsin.notify.Receiver;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.TeamDocument;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// A server's files, each valid and all consistent with each other. Those of teams are not parsed
 /// yet, because their errors do not prevent a start.
@@ -30,8 +31,8 @@ public record ServerFiles(
     OwnFile own,
     List<RuleGroupSpec> rules,
     List<TeamDocument> teamFiles,
-    List<String> warnings,
-    List<String> advisories,
+    List<Problem> warnings,
+    List<Problem> advisories,
     List<SecretFile> secrets,
     List<UnmatchedPattern> unmatched) {
   /// Reads `alertmanager.yml`, and checks it and the rules against `tocsin.yml`. Empty if there are
@@ -65,7 +66,7 @@ public record ServerFiles(
       return Optional.empty();
     }
     var warnings = new ArrayList<>(routing.get().warnings());
-    problems.warnings().stream().skip(known).forEach(each -> warnings.add(each.toString()));
+    problems.warnings().stream().skip(known).forEach(warnings::add);
     var secrets =
         new ArrayList<>(
             SecretFile.in(file, TeamRoutesReader.of(routing.get()).serverDocument(), problems));
@@ -79,7 +80,7 @@ public record ServerFiles(
             rules,
             ofTeams,
             warnings,
-            problems.advisories().stream().map(String::valueOf).toList(),
+            problems.advisories(),
             secrets,
             UnmatchedPattern.among(
                 Stream.concat(ruleGlobs.stream(), TeamFiles.patterns(tocsin.scopes())).toList(),
@@ -103,7 +104,7 @@ public record ServerFiles(
               .toList();
       if (selected.isEmpty()) {
         problems.warn(
-            new Problems.Problem(
+            new Problem(
                 file.toString(),
                 entry.line(),
                 "evaluation.per_source",
@@ -114,7 +115,7 @@ public record ServerFiles(
           continue;
         }
         problems.add(
-            new Problems.Problem(
+            new Problem(
                 file.toString(),
                 entry.line(),
                 "evaluation.per_source",

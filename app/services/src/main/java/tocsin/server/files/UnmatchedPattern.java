@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.config.rules.RuleFiles;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// A pattern that matches no file.
 ///
@@ -53,13 +54,13 @@ public record UnmatchedPattern(String pattern, boolean isSpare) {
   }
 
   /// The warning.
-  public String text() {
+  public Problem warning() {
     String text = "no file matches " + pattern;
     if (pattern.contains(",")) {
-      return text + "; a comma does not separate patterns, so give each its own flag or item";
+      text += "; a comma does not separate patterns, so give each its own flag or item";
+    } else if (!pattern.isEmpty() && Files.isDirectory(Path.of(pattern))) {
+      text += "; it is a folder, so add /*.yml";
     }
-    return !pattern.isEmpty() && Files.isDirectory(Path.of(pattern))
-        ? text + "; it is a folder, so add /*.yml"
-        : text;
+    return Problem.of(text);
   }
 }

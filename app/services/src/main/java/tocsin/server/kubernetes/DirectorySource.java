@@ -22,6 +22,7 @@ import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamSource;
+import tocsin.yaml.Problems.Problem;
 
 /// The documents of one [ObjectDirectory]. Whatever goes wrong with the sidecar or the directory,
 /// the last documents stay, and a rejected document without an owner reports the cause.
@@ -245,8 +246,8 @@ final class DirectorySource implements TeamSource {
   }
 
   @Override
-  public String describe(TeamDocument document, String errors) {
+  public List<Problem> describe(TeamDocument document, List<Problem> errors) {
     ObjectDocument object = handedOut.objects().get(document.id());
-    return object == null ? errors : object.describe(document, errors);
+    return object == null ? errors : object.describe(errors);
   }
 }

@@ -4,13 +4,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.labels.Scope;
 import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Problems.Problem;
 
 /// A Kubernetes object, converted to one of the server's formats.
 ///
@@ -63,40 +61,32 @@ public record ObjectDocument(
 
   /// Rewrites errors in the text, which the author has never seen, as errors in the object. The
   /// result contains no secret, and nothing that a terminal would act on.
-  public String describe(TeamDocument document, String errors) {
+  public List<Problem> describe(List<Problem> inText) {
     if (!error.isEmpty()) {
-      return errors;
+      return inText;
     }
-    Pattern located =
-        Pattern.compile(
-            "(?:%s|%s)(?::\\d+)?: (?:([a-z_]+(?:[.\\[]\\S*?)?): )?(.*)"
-                .formatted(Pattern.quote(document.id()), Pattern.quote(document.name())));
-    List<Secret> hidden = secrets.values().stream().map(Secret::of).toList();
-    var redaction = new Redaction(hidden);
-    return errors
-        .lines()
-        .map(line -> {
-          Matcher parts = located.matcher(line);
-          if (!parts.matches()) {
-            return redaction.of(line);
-          }
-          String path = parts.group(1);
-          String message = redaction.of(parts.group(2));
-          if (path == null) {
-            return object.id() + ": " + message;
-          }
-          // A parser can quote any part of the value, also a short one.
-          return "%s: %s: %s"
-              .formatted(
-                  object.id(),
-                  field(path),
-                  secrets.containsKey(path)
-                      ? "the value in the Secret is not valid: "
-                          + message.replaceFirst("[\"'`].*", "<secret>")
-                      : message);
-        })
-        .map(line -> line.replaceAll("\\p{Cc}", "?"))
-        .collect(Collectors.joining("\n"));
+    var redaction = new Redaction(secrets.values().stream().map(Secret::of).toList());
+    return inText.stream().map(each -> each.rewritten(redaction::of)).map(this::describe).toList();
+  }
+
+  private Problem describe(Problem inText) {
+    String path = inText.field();
+    String message = inText.message();
+    // A parser can quote any part of the value, also a short one.
+    String shown =
+        secrets.containsKey(path)
+            ? "the value in the Secret is not valid: "
+                + message.replaceFirst("(?s)[\"'`].*", "<secret>")
+            : message;
+    return new Problem(
+        inText.file().isEmpty() ? "" : object.id(),
+        0,
+        path.isEmpty() ? "" : printable(field(path)),
+        printable(shown));
+  }
+
+  private static String printable(String text) {
+    return text.replaceAll("\\p{Cc}", "?");
   }
 
   /// Translates the longest known start of a path.

@@ -17,11 +17,12 @@ import tocsin.rules.RuleFile;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.rulenames.SkippedGroups;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// A parsed document: its rule groups or its routing, and its errors.
 ///
 /// @param groups if it has errors, those that could be read, which must not be run
-/// @param errors one line for each; empty if it is valid
+/// @param errors empty if it is valid
 /// @param recovered the errors of the YAML documents that were skipped
 /// @param warnings these, and other likely mistakes
 /// @param advisories the likely mistakes that do not fail a strict check
@@ -31,10 +32,10 @@ public record CompiledDocument(
     List<RuleGroupSpec> groups,
     Optional<RoutingFragment> routing,
     OnCallConfig onCall,
-    String errors,
-    List<String> recovered,
-    List<String> warnings,
-    List<String> advisories,
+    List<Problem> errors,
+    List<Problem> recovered,
+    List<Problem> warnings,
+    List<Problem> advisories,
     long bytes) {
   private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(1);
 
@@ -47,37 +48,40 @@ public record CompiledDocument(
   public static CompiledDocument of(
       TeamDocument document, ExpressionSyntax syntax, TeamRoutesReader routes) {
     if (!document.error().isEmpty()) {
-      return invalid(document, List.of(), document.error());
+      return invalid(document, List.of(), document.error().lines().map(Problem::of).toList());
     }
     var problems = new Problems();
     try (var _ = RequestMemory.temporary()) {
       List<RuleGroupSpec> groups = groups(document, syntax, problems);
       Optional<Read> routing = routing(document, routes, problems);
       if (!problems.isEmpty()) {
-        return invalid(document, groups, problems.report().strip());
+        return invalid(document, groups, problems.all());
       }
       return new CompiledDocument(
           document,
           groups,
           routing.map(Read::routing),
           routing.map(Read::onCall).orElse(OnCallConfig.NONE),
-          "",
-          problems.recovered().stream().map(String::valueOf).toList(),
+          List.of(),
+          problems.recovered(),
           Stream.concat(
-                  problems.warnings().stream().map(String::valueOf),
+                  problems.warnings().stream(),
                   RuleVariables.unexpanded(groups)
-                      .map(text -> document.id() + ": " + text)
+                      .map(text -> new Problem(document.id(), 0, "", text))
                       .stream())
               .toList(),
-          problems.advisories().stream().map(String::valueOf).toList(),
+          problems.advisories(),
           document.bytes());
     } catch (RejectedExecutionException e) {
-      return invalid(document, List.of(), document.id() + " is too large: " + e.getMessage());
+      return invalid(
+          document,
+          List.of(),
+          List.of(Problem.of(document.id() + " is too large: " + e.getMessage())));
     }
   }
 
   private static CompiledDocument invalid(
-      TeamDocument document, List<RuleGroupSpec> groups, String errors) {
+      TeamDocument document, List<RuleGroupSpec> groups, List<Problem> errors) {
     return new CompiledDocument(
         document,
         groups,

@@ -64,7 +64,7 @@ final class TeamAllocations {
         .filter(name -> !names.getOrDefault(name, id).equals(id))
         .filter(name -> !(replaces && SERVER.equals(names.get(name))))
         .findFirst()
-        .map(name -> id + ": the " + name + " is already defined elsewhere");
+        .map(name -> "the " + name + " is already defined elsewhere");
   }
 
   /// The limit that the document would exceed in place of its previous version, as a message. A
@@ -81,10 +81,7 @@ final class TeamAllocations {
           amounts(document).getOrDefault(limit, 0L)
               - previous.map(old -> amounts(old).get(limit)).orElse(0L);
       if (growth > 0 && !scopes.limitsOf(team).allow(limit, used(owner, limit) + growth)) {
-        return Optional.of(
-            document.document().id()
-                + ": "
-                + limit.exceeded(team, scopes.limitsOf(team).of(limit)));
+        return Optional.of(limit.exceeded(team, scopes.limitsOf(team).of(limit)));
       }
     }
     return Optional.empty();

@@ -36,6 +36,8 @@ import tocsin.outbox.DeliveryPolicies;
 import tocsin.pipeline.ConfiguredReach;
 import tocsin.rules.ExpressionSyntax;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// Decides which version of each team document is in force. An invalid one leaves its last valid
 /// version running, and affects no other document. Only what has changed is parsed again.
@@ -163,7 +165,7 @@ public final class TeamConfigs {
   }
 
   /// Why a document could not be added, or replace the one with its id; empty if it could.
-  public Optional<String> check(CompiledDocument document) {
+  public List<Problem> check(CompiledDocument document) {
     lock.lock();
     try (var _ = RequestMemory.uncharged()) {
       // Reading all sources for each of many writes is slow, and a stored group's name is
@@ -172,11 +174,14 @@ public final class TeamConfigs {
           || TeamAllocations.isLimited(document, server.scopes())) {
         update();
       }
-      Optional<String> objection = objection(document, true).or(() -> emptiedReceiver(document));
-      if (objection.isEmpty() && document.routing().isEmpty()) {
+      List<Problem> objections = objections(document, true);
+      if (objections.isEmpty()) {
+        objections = inDocument(document, emptiedReceiver(document));
+      }
+      if (objections.isEmpty() && document.routing().isEmpty()) {
         checked.put(document.document().id(), document);
       }
-      return objection;
+      return objections;
     } finally {
       lock.unlock();
     }
@@ -209,8 +214,8 @@ public final class TeamConfigs {
     return emptied.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%s: these receivers have no integrations, and would replace those of the same name that notify now: %s. Give them their integrations, or other names if they are meant to discard alerts"
-                .formatted(document.id(), String.join(", ", emptied)));
+            "these receivers have no integrations, and would replace those of the same name that notify now: %s. Give them their integrations, or other names if they are meant to discard alerts"
+                .formatted(String.join(", ", emptied)));
   }
 
   private static ReceiverGraph reach(CompiledDocument document) {
@@ -312,7 +317,7 @@ public final class TeamConfigs {
           .read(document.id())
           .map(document::withText)
           .map(this::compile)
-          .filter(old -> objection(old, false).isEmpty())
+          .filter(old -> objections(old, false).isEmpty())
           .ifPresent(this::run);
     }
   }
@@ -322,30 +327,38 @@ public final class TeamConfigs {
     CompiledDocument compiled =
         known != null && known.document().equals(document) ? known : compile(document);
     newest.put(document.id(), compiled);
-    String reason = objection(compiled, files.isPresent()).orElse(null);
-    if (reason == null) {
+    List<Problem> objections = objections(compiled, files.isPresent());
+    if (objections.isEmpty()) {
       CompiledDocument previous = run(compiled);
       rejections.remove(document.id());
       if (previous == null || !previous.document().equals(document)) {
         files.ifPresent(kept -> kept.write(document.id(), document.text()));
       }
     } else {
-      reject(compiled, source.describe(document, reason));
+      reject(compiled, Problems.lines(source.describe(document, objections)));
     }
   }
 
-  private Optional<String> objection(CompiledDocument document, boolean limited) {
+  private List<Problem> objections(CompiledDocument document, boolean limited) {
     if (!document.isValid()) {
-      return Optional.of(document.errors());
+      return document.errors();
     }
     Optional<CompiledDocument> previous =
         Optional.ofNullable(running.get(document.document().id()));
     if (previous.isPresent() && document.skipsGroupsOf(previous.get())) {
-      return Optional.of(String.join("\n", document.recovered()));
+      return document.recovered();
     }
-    return ledger
-        .conflict(document)
-        .or(() -> limited ? ledger.excess(document, previous, server.scopes()) : Optional.empty());
+    return inDocument(
+        document,
+        ledger
+            .conflict(document)
+            .or(() ->
+                limited ? ledger.excess(document, previous, server.scopes()) : Optional.empty()));
+  }
+
+  private static List<Problem> inDocument(CompiledDocument compiled, Optional<String> message) {
+    return message.map(text -> new Problem(compiled.document().id(), 0, "", text)).stream()
+        .toList();
   }
 
   private @Nullable CompiledDocument run(CompiledDocument document) {

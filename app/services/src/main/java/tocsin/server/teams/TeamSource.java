@@ -3,6 +3,7 @@ package tocsin.server.teams;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import tocsin.yaml.Problems.Problem;
 
 /// A place where teams keep configuration.
 public interface TeamSource {
@@ -21,7 +22,7 @@ public interface TeamSource {
   Optional<Path> lastValidFolder();
 
   /// Rewrites why one of the last [#documents] was rejected, before that is logged or shown.
-  default String describe(TeamDocument document, String errors) {
+  default List<Problem> describe(TeamDocument document, List<Problem> errors) {
     return errors;
   }
 }

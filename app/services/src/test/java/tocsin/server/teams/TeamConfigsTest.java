@@ -109,7 +109,7 @@ class TeamConfigsTest {
             "a/",
             Optional.of(Scope.of("team", "a")),
             "{route: {receiver: pager}, receivers: [{name: pager}]}");
-    assertThat(configs.check(configs.compile(upload)).orElseThrow())
+    assertThat(Problems.lines(configs.check(configs.compile(upload))))
         .contains("that notify now: pager");
   }
 
@@ -185,7 +185,7 @@ class TeamConfigsTest {
     assertThat(configs.inForce().rejections().getFirst().reason())
         .contains("team \"a\" has reached its limit max_rules of 2");
     assertThat(configs.check(configs.compile(group("b2", "v")))).isEmpty();
-    assertThat(configs.check(configs.compile(group("b2", "u", "v")))).isPresent();
+    assertThat(configs.check(configs.compile(group("b2", "u", "v")))).isNotEmpty();
 
     TeamConfigs lowered = start(1);
     assertThat(running(lowered, group("a1", "w"), group("a2", "x", "changed")))

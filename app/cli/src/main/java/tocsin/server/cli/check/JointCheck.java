@@ -21,7 +21,6 @@ import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.FileKind;
 import tocsin.server.cli.command.FileSet;
 import tocsin.server.cli.command.Finding;
-import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.ManifestChecker;
 import tocsin.server.cli.config.ServerFindings;
@@ -66,7 +65,7 @@ final class JointCheck {
     each(FileKind.ROUTING, this::checkServer);
     each(
         FileKind.SETTINGS,
-        file -> read(problems -> Settings.read(file, files.text(file), problems)));
+        file -> read(file, problems -> Settings.read(file, files.text(file), problems)));
     each(FileKind.PROMETHEUS, this::checkPrometheus);
     each(FileKind.WEB, this::checkWeb);
     Optional<ManifestChecker> manifests = ServiceLoader.load(ManifestChecker.class).findFirst();
@@ -102,10 +101,10 @@ final class JointCheck {
     covered.add(file.toAbsolutePath().normalize());
   }
 
-  private void read(Consumer<Problems> reader) {
+  private void read(Path file, Consumer<Problems> reader) {
     var problems = new Problems();
     reader.accept(problems);
-    findings.addAll(ServerFindings.of(problems));
+    findings.addAll(ServerFindings.of(problems, file));
   }
 
   /// Only with their `tocsin.yml` can a team's routes, or rules on logs, be judged.
@@ -132,15 +131,17 @@ final class JointCheck {
   }
 
   private void checkPrometheus(Path file) {
-    read(problems ->
-        PrometheusFile.read(
-                file,
-                files.text(file),
-                PrometheusFile.Depth.SYNTAX,
-                PrometheusFile.Mode.SERVER,
-                problems)
-            .warnings()
-            .forEach(text -> findings.add(Finding.parse(Level.WARNING, text, file))));
+    read(
+        file,
+        problems ->
+            PrometheusFile.read(
+                    file,
+                    files.text(file),
+                    PrometheusFile.Depth.SYNTAX,
+                    PrometheusFile.Mode.SERVER,
+                    problems)
+                .warnings()
+                .forEach(text -> problems.warn(Problems.Problem.of(text))));
   }
 
   private void checkWeb(Path file) {

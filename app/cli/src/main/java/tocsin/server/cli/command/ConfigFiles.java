@@ -81,21 +81,16 @@ public final class ConfigFiles {
         RuleTemplates.checking(expression -> Parser.parse(expression, parser));
     var ofServer = new StorageSyntax(syntax, own.settings().storages(), false);
     List<String> globs = own.ruleGlobs(ruleFlags);
-    ServerFiles files =
-        ServerFiles.read(
-                reader,
-                file,
-                text,
-                own,
-                globs,
-                () -> RuleFiles.read(globs, own.settings().ruleVariables(), ofServer, problems),
-                problems)
-            .orElseThrow(() -> new CommandException(problems.report().strip()));
-    try {
-      return JoinedFiles.of(files, syntax);
-    } catch (IllegalArgumentException e) {
-      throw new CommandException(String.valueOf(e.getMessage()));
-    }
+    return ServerFiles.read(
+            reader,
+            file,
+            text,
+            own,
+            globs,
+            () -> RuleFiles.read(globs, own.settings().ruleVariables(), ofServer, problems),
+            problems)
+        .flatMap(files -> JoinedFiles.of(files, syntax, problems))
+        .orElseThrow(() -> new CommandException(problems.report().strip()));
   }
 
   public static AlertmanagerFile.Read read(Path file, String text) {

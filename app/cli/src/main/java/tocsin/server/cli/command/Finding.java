@@ -1,6 +1,5 @@
 package tocsin.server.cli.command;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -13,9 +12,6 @@ import tocsin.yaml.Problems;
 /// @param correction empty if none is known
 public record Finding(
     String file, int line, Level level, String code, String message, String correction) {
-  private static final Pattern PLACE =
-      Pattern.compile("(.+?\\.(?:ya?ml|json|tmpl|rules))(?::(\\d+))?: (.*)", Pattern.DOTALL);
-
   private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
 
   /// From the most to the least severe.
@@ -32,7 +28,7 @@ public record Finding(
     }
 
     /// The code of the findings that have none of their own.
-    String code() {
+    public String code() {
       return switch (this) {
         case ERROR -> "invalid";
         case WARNING -> "ineffective";
@@ -58,22 +54,14 @@ public record Finding(
         cut < 0 ? "" : text.substring(cut + 2));
   }
 
-  public static Finding of(Level level, Problems.Problem problem) {
-    String field = problem.field().isEmpty() ? "" : problem.field() + ": ";
-    return of(problem.file(), problem.line(), level, level.code(), field + problem.message());
+  /// @param mainFile stands for the file of a problem that is in no one file
+  public static Finding of(Level level, Problems.Problem problem, Path mainFile) {
+    String file = problem.file().isEmpty() ? mainFile.toString() : problem.file();
+    return of(file, problem.line(), level, level.code(), problem.text());
   }
 
-  /// A message as a member logs it, which begins with its place unless that is the main file.
-  public static Finding parse(Level level, String text, Path mainFile) {
-    var place = PLACE.matcher(text);
-    return place.matches() && Files.exists(Path.of(place.group(1)))
-        ? of(
-            place.group(1),
-            place.group(2) == null ? 0 : Integer.parseInt(place.group(2)),
-            level,
-            level.code(),
-            place.group(3))
-        : of(mainFile.toString(), 0, level, level.code(), text);
+  public static Finding of(Level level, Problems.Problem problem) {
+    return of(level, problem, Path.of(""));
   }
 
   public Finding in(String otherFile) {

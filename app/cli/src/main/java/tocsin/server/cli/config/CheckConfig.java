@@ -31,6 +31,7 @@ import tocsin.server.files.FileWarnings;
 import tocsin.server.files.JoinedFiles;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlReader;
 
 /// `check-config`: validates Alertmanager configuration files, alone or with the server's other
@@ -174,7 +175,7 @@ public final class CheckConfig implements Callable<Integer> {
     if (!problems.isEmpty()) {
       return failed(file, problems.report().strip());
     }
-    List<String> advisories = all.advisories();
+    List<Problem> advisories = all.advisories();
     globals.streams().advise(advisories);
     if (!warn(file, warnings(file, text, all))) {
       return false;
@@ -227,7 +228,7 @@ public final class CheckConfig implements Callable<Integer> {
         : Optional.empty();
   }
 
-  private List<String> warnings(Path file, String text, JoinedFiles all) {
+  private List<Problem> warnings(Path file, String text, JoinedFiles all) {
     var warnings = new ArrayList<>(all.warnings());
     if (tocsin.isEmpty() && !globals.features().isEmpty()) {
       // Releases have passed such a file, so this is no error.
@@ -235,20 +236,21 @@ public final class CheckConfig implements Callable<Integer> {
       var _ = ConfigFiles.reader(globals.features()).read(file, text, problems);
       problems
           .all()
-          .forEach(error -> warnings.add("a start with this --enable-feature will fail: " + error));
+          .forEach(error ->
+              warnings.add(Problem.of("a start with this --enable-feature will fail: " + error)));
     }
     return warnings;
   }
 
   private boolean checkWeb(Path file) {
-    var warnings = new ArrayList<String>();
+    var problems = new Problems();
     try {
-      WebConfig config = LoadedWebConfig.load(file, warnings::add).config();
-      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warnings::add);
+      WebConfig config = LoadedWebConfig.load(file, problems).config();
+      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(problems::warn);
     } catch (IllegalArgumentException e) {
       return failed(file, String.valueOf(e.getMessage()));
     }
-    if (!warn(file, warnings)) {
+    if (!warn(file, problems.warnings())) {
       return false;
     }
     globals.streams().out().print("Checking '" + file + "'  SUCCESS\n\n");
@@ -256,7 +258,7 @@ public final class CheckConfig implements Callable<Integer> {
   }
 
   /// Prints warnings, and returns whether the file still passes.
-  private boolean warn(Path file, List<String> warnings) {
+  private boolean warn(Path file, List<Problem> warnings) {
     globals.streams().warn(warnings);
     return !strict
         || warnings.isEmpty()

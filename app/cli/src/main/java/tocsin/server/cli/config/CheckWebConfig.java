@@ -8,6 +8,7 @@ import picocli.CommandLine.Parameters;
 import tocsin.config.web.LoadedWebConfig;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.Globals;
+import tocsin.yaml.Problems;
 
 /// `check web-config`: validates files for `--web.config.file`.
 @Command(name = "web-config", description = "Check files for --web.config.file.")
@@ -27,8 +28,9 @@ public final class CheckWebConfig implements Callable<Integer> {
     int status = 0;
     for (Path file : files) {
       try {
-        LoadedWebConfig.load(
-            file, warning -> globals.streams().err().print("WARNING: " + warning + "\n"));
+        var problems = new Problems();
+        LoadedWebConfig.load(file, problems);
+        globals.streams().warn(problems.warnings());
         globals.streams().err().print(file + " SUCCESS\n");
       } catch (IllegalArgumentException e) {
         globals.streams().err().print(file + " FAILED: " + e.getMessage() + "\n");

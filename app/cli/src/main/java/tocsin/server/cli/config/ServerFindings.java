@@ -1,7 +1,6 @@
 package tocsin.server.cli.config;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,15 +23,15 @@ public final class ServerFindings {
   private ServerFindings() {}
 
   /// All that a reader has reported.
-  public static List<Finding> of(Problems problems) {
+  public static List<Finding> of(Problems problems, Path mainFile) {
     List<Problems.Problem> tolerated = problems.tolerated();
     return Stream.of(
             Stream.concat(problems.all().stream(), tolerated.stream())
-                .map(each -> Finding.of(Level.ERROR, each)),
+                .map(each -> Finding.of(Level.ERROR, each, mainFile)),
             problems.warnings().stream()
                 .filter(each -> !tolerated.contains(each))
-                .map(each -> Finding.of(Level.WARNING, each)),
-            problems.advisories().stream().map(each -> Finding.of(Level.ADVISORY, each)))
+                .map(each -> Finding.of(Level.WARNING, each, mainFile)),
+            problems.advisories().stream().map(each -> Finding.of(Level.ADVISORY, each, mainFile)))
         .flatMap(each -> each)
         .toList();
   }
@@ -56,16 +55,15 @@ public final class ServerFindings {
               rules,
               Features.parser(globals.features()),
               problems);
-      List<String> tolerated = problems.tolerated().stream().map(String::valueOf).toList();
+      List<Problems.Problem> tolerated = problems.tolerated();
       all.warnings()
           .forEach(each ->
               findings.accept(
-                  Finding.parse(
-                      tolerated.contains(each) ? Level.ERROR : Level.WARNING, each, file)));
-      all.advisories().forEach(each -> findings.accept(Finding.parse(Level.ADVISORY, each, file)));
+                  Finding.of(tolerated.contains(each) ? Level.ERROR : Level.WARNING, each, file)));
+      all.advisories().forEach(each -> findings.accept(Finding.of(Level.ADVISORY, each, file)));
       return Optional.of(all);
     } catch (CommandException e) {
-      (problems.isEmpty() ? errors(e, file) : of(problems)).forEach(findings);
+      ofRefusal(e, problems, file).forEach(findings);
       return Optional.empty();
     }
   }
@@ -82,21 +80,21 @@ public final class ServerFindings {
 
   /// Those of a file for `--web.config.file`.
   public static List<Finding> ofWeb(Path file, Scopes teams) {
-    var findings = new ArrayList<Finding>();
+    var problems = new Problems();
     try {
-      Consumer<String> warn = warning -> findings.add(Finding.parse(Level.WARNING, warning, file));
-      WebConfig config = LoadedWebConfig.load(file, warn).config();
-      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(warn);
+      WebConfig config = LoadedWebConfig.load(file, problems).config();
+      FileWarnings.ofScopes(teams, config.scopeLabel()).ifPresent(problems::warn);
+      return of(problems, file);
     } catch (IllegalArgumentException e) {
-      findings.addAll(errors(e, file));
+      return ofRefusal(e, problems, file);
     }
-    return findings;
   }
 
-  private static List<Finding> errors(RuntimeException refusal, Path file) {
-    return String.valueOf(refusal.getMessage())
-        .lines()
-        .map(line -> Finding.parse(Level.ERROR, line, file))
-        .toList();
+  /// What a reader had reported when it gave up. If that is no error, it could not open a file.
+  public static List<Finding> ofRefusal(Exception refusal, Problems problems, Path file) {
+    if (problems.isEmpty()) {
+      problems.add(Problems.Problem.of(String.valueOf(refusal.getMessage())));
+    }
+    return of(problems, file);
   }
 }

@@ -156,6 +156,39 @@ class CheckFilesTest {
   }
 
   @Test
+  void aWarningKeepsItsLineWhateverTheFileIsCalled() throws IOException {
+    write("alertmanager.conf", ROUTES + "---\na: b\n");
+
+    Result result =
+        run("check-config", "-o", "json", folder.resolve("alertmanager.conf").toString());
+
+    assertThat(Json.MAPPER.readTree(result.out()))
+        .singleElement()
+        .satisfies(finding -> {
+          assertThat(finding.path("line").asInt()).isEqualTo(7);
+          assertThat(finding.path("message").asText()).isEqualTo("more than one document");
+        });
+  }
+
+  @Test
+  void aTeamsTemplateWarningNamesItsPlaceOnce() throws IOException {
+    write("tocsin.yml", "scopes: {label: team, teams: {db: {route_files: [teams/db.yml]}}}");
+    write(
+        "teams/db.yml",
+        """
+        route: {receiver: own}
+        receivers:
+          - name: own
+            slack_configs: [{api_url: 'http://127.0.0.1:1/', title: '{{ template "none" . }}'}]
+        """);
+
+    assertThat(run("check", folder.toString()).out().lines())
+        .singleElement()
+        .asString()
+        .contains("teams/db.yml:4: warning: receivers[0].slack_configs[0].title: this template");
+  }
+
+  @Test
   void aNoBreakSpaceIsReportedOnItsOwnLine() throws IOException {
     write("alertmanager.yml", ROUTES.replace("receiver: chat\n", "receiver:\u00a0chat\n"));
     assertThat(run("check", folder.toString()).out())

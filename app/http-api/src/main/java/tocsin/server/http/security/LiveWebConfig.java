@@ -3,7 +3,6 @@ package tocsin.server.http.security;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,6 +22,8 @@ import tocsin.http.FileVersion;
 import tocsin.server.http.EndedSessions;
 import tocsin.server.http.RouteTokens;
 import tocsin.server.http.WebSecurity;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// The current web configuration. Each request and connection checks the files for changes, so
 /// users and certificates change without a restart.
@@ -89,7 +90,9 @@ public final class LiveWebConfig implements WebSecurity {
     // After a start from a copy, the first request tries the file and reports its errors.
     String fileVersion = FileSnapshot.supplies(file) ? "" : FileVersion.of(file);
     FileSnapshot content = FileSnapshot.currentOrEmpty();
-    LoadedWebConfig loaded = content.call(() -> LoadedWebConfig.load(file, LiveWebConfig::warn));
+    var problems = new Problems();
+    LoadedWebConfig loaded = content.call(() -> LoadedWebConfig.load(file, problems));
+    problems.warnings().forEach(LiveWebConfig::warn);
     try {
       return new LiveWebConfig(
           file, new Snapshot(fileVersion, loaded.config(), content), loaded, environment, registry);
@@ -98,8 +101,8 @@ public final class LiveWebConfig implements WebSecurity {
     }
   }
 
-  private static void warn(String warning) {
-    LOG.atWarn().addKeyValue("warning", warning).log("Web configuration warning");
+  private static void warn(Problem warning) {
+    LOG.atWarn().addKeyValue("warning", warning.toString()).log("Web configuration warning");
   }
 
   /// The latest valid configuration.
@@ -110,14 +113,13 @@ public final class LiveWebConfig implements WebSecurity {
       return previous.config();
     }
     try {
-      var warnings = new ArrayList<String>();
+      var problems = new Problems();
       var content = new FileSnapshot();
       WebConfig config =
-          content.call(
-              () -> WebConfigFile.reload(file, inEffect(previous.config()), warnings::add));
+          content.call(() -> WebConfigFile.reload(file, inEffect(previous.config()), problems));
       if (snapshot.compareAndSet(previous, new Snapshot(fileVersion, config, content))) {
         logReload(config);
-        warnings.forEach(LiveWebConfig::warn);
+        problems.warnings().forEach(LiveWebConfig::warn);
         config.scopeLabel().ifPresent(scopeWatcher);
       }
       return config;
@@ -147,7 +149,7 @@ public final class LiveWebConfig implements WebSecurity {
   private void logReload(WebConfig now) {
     clearError(fileError);
     LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
-    needsRestart(now).ifPresent(LiveWebConfig::warn);
+    needsRestart(now).map(Problem::of).ifPresent(LiveWebConfig::warn);
   }
 
   private Optional<String> needsRestart(WebConfig wanted) {
@@ -185,10 +187,11 @@ public final class LiveWebConfig implements WebSecurity {
   /// being revoked.
   private Startable asAtStart(FileSnapshot content) {
     if (startable.filter(known -> known.content().equals(content)).isEmpty()) {
-      var warnings = new ArrayList<String>();
-      var _ = content.call(() -> LoadedWebConfig.load(file, warnings::add));
+      var problems = new Problems();
+      var _ = content.call(() -> LoadedWebConfig.load(file, problems));
       // The Prometheus Operator gives every installation an empty file.
       boolean isEmpty = content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
+      List<String> warnings = problems.warnings().stream().map(Problem::toString).toList();
       startable = Optional.of(new Startable(content, isEmpty ? List.of() : warnings));
     }
     return startable.orElseThrow();

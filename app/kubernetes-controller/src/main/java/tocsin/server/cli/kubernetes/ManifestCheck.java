@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,6 +23,8 @@ import tocsin.server.kubernetes.ObjectDocument;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// Converts manifests, and validates them with the code that the server uses.
 final class ManifestCheck {
@@ -61,7 +62,8 @@ final class ManifestCheck {
   List<ObjectDocument> run(Globals globals, boolean withSecrets) throws IOException {
     conversion.checkFlags();
     List<ObjectDocument> objects =
-        convert(Manifests.read(paths, namespace, globals.streams().in()), withSecrets);
+        convert(
+            Manifests.read(paths, namespace, globals.streams().in(), new Problems()), withSecrets);
     if (objects.isEmpty()) {
       throw new CommandException("found no PrometheusRule or AlertmanagerConfig object");
     }
@@ -70,12 +72,16 @@ final class ManifestCheck {
         globals,
         objects,
         routing(),
-        advisory -> globals.streams().advise(List.of(advisory)),
+        (_, advisories) -> globals.streams().advise(advisories),
         (object, errors) -> {
           if (errors.isEmpty()) {
             accepted.add(object);
           }
-          globals.streams().out().println(errors.orElse(object.in(Path.of("")).id() + ": valid"));
+          globals
+              .streams()
+              .out()
+              .println(
+                  errors.isEmpty() ? object.object().id() + ": valid" : Problems.lines(errors));
         });
     int invalid = objects.size() - accepted.size();
     if (invalid > 0) {
@@ -84,13 +90,13 @@ final class ManifestCheck {
     return objects;
   }
 
-  /// @param verdicts gets each object with its errors, one to a line
+  /// @param verdicts gets each object with its errors
   void validate(
       Globals globals,
       List<ObjectDocument> objects,
       AlertmanagerFile.Read routing,
-      Consumer<String> advisories,
-      BiConsumer<ObjectDocument, Optional<String>> verdicts) {
+      BiConsumer<ObjectDocument, List<Problem>> advisories,
+      BiConsumer<ObjectDocument, List<Problem>> verdicts) {
     var teams =
         new TeamConfigs(
             new TeamConfigs.Server(
@@ -102,12 +108,12 @@ final class ManifestCheck {
     for (ObjectDocument object : objects) {
       TeamDocument document = object.in(Path.of(""));
       CompiledDocument compiled = teams.compile(document);
-      compiled.advisories().forEach(text -> advisories.accept(object.describe(document, text)));
-      Optional<String> errors = teams.check(compiled);
+      advisories.accept(object, object.describe(compiled.advisories()));
+      List<Problem> errors = teams.check(compiled);
       if (errors.isEmpty()) {
         accepted.documents().add(document);
       }
-      verdicts.accept(object, errors.map(lines -> object.describe(document, lines)));
+      verdicts.accept(object, object.describe(errors));
     }
   }
 

@@ -16,8 +16,10 @@ import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.ManifestChecker;
+import tocsin.server.cli.config.ServerFindings;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlReader;
 
@@ -40,24 +42,27 @@ public final class ManifestFindings implements ManifestChecker {
     List<YamlNode> documents =
         YamlReader.read(file.toString(), ConfigFiles.text(file), _ -> true, new Problems());
     var findings = new ArrayList<Finding>();
-    BiConsumer<Level, String> add =
-        (level, text) ->
-            findings.add(
-                Finding.of(
-                    level, new Problems.Problem(file.toString(), line(documents, text), "", text)));
+    BiConsumer<Level, List<Problem>> add =
+        (level, found) ->
+            found.stream()
+                .map(Problem::toString)
+                .forEach(text ->
+                    findings.add(
+                        Finding.of(
+                            file.toString(), line(documents, text), level, level.code(), text)));
+    var problems = new Problems();
     var check = new ManifestCheck();
     try {
       check.validate(
           globals,
           check.convert(
-              Manifests.read(List.of(file), "default", InputStream.nullInputStream()), false),
+              Manifests.read(List.of(file), "default", InputStream.nullInputStream(), problems),
+              false),
           ConfigFiles.read(routing.orElse(file), routing.map(ConfigFiles::text).orElse(ANY_SERVER)),
-          advisory -> add.accept(Level.ADVISORY, advisory),
-          (_, errors) -> errors.orElse("").lines().forEach(line -> add.accept(Level.ERROR, line)));
+          (_, advisories) -> add.accept(Level.ADVISORY, advisories),
+          (_, errors) -> add.accept(Level.ERROR, errors));
     } catch (CommandException | IOException e) {
-      String.valueOf(e.getMessage())
-          .lines()
-          .forEach(line -> findings.add(Finding.parse(Level.ERROR, line, file)));
+      findings.addAll(ServerFindings.ofRefusal(e, problems, file));
     }
     return findings;
   }

@@ -35,15 +35,17 @@ final class Manifests implements References {
   /// Where a Secret or ConfigMap is defined again. That matters only to an object that uses it.
   private final Map<String, String> ambiguous = new TreeMap<>();
 
-  private final Problems problems = new Problems();
+  private final Problems problems;
 
-  private Manifests(String defaultNamespace) {
+  private Manifests(String defaultNamespace, Problems problems) {
+    this.problems = problems;
     this.defaultNamespace = defaultNamespace;
   }
 
   /// Reads files, directories with all their YAML and JSON files, and `-` for `in`.
-  static Manifests read(List<Path> paths, String defaultNamespace, InputStream in) {
-    var manifests = new Manifests(defaultNamespace);
+  static Manifests read(
+      List<Path> paths, String defaultNamespace, InputStream in, Problems problems) {
+    var manifests = new Manifests(defaultNamespace, problems);
     for (Path path : paths) {
       if (path.toString().equals("-")) {
         manifests.add("standard input", CommandFiles.text(in));
@@ -51,8 +53,8 @@ final class Manifests implements References {
         files(path).forEach(file -> manifests.add(file.toString(), ConfigFiles.text(file)));
       }
     }
-    if (!manifests.problems.isEmpty()) {
-      throw new CommandException(manifests.problems.report().strip());
+    if (!problems.isEmpty()) {
+      throw new CommandException(problems.report().strip());
     }
     return manifests;
   }
