@@ -52,7 +52,6 @@ public final class Escalations {
   private final Map<IncidentKey, Watch> watches = new HashMap<>();
   private final Set<Fingerprint> changedAlerts = new HashSet<>();
   private final Set<String> changedSchedules = new HashSet<>();
-  private DeliveryPolicies terms = DeliveryPolicies.DEFAULT;
   private volatile ReceiverGraph reach;
   private Function<String, Deliveries> deliveries = _ -> Deliveries.WORKING;
   private @Nullable Consumer<String> flush;
@@ -115,9 +114,8 @@ public final class Escalations {
   }
 
   /// Replaces the delivery policies.
-  public void use(DeliveryPolicies newTerms) {
-    terms = newTerms;
-    reach = reach.with(newTerms);
+  public void use(DeliveryPolicies terms) {
+    reach = reach.with(terms);
     armAll();
   }
 
