@@ -42,7 +42,6 @@ final class Replay implements WalVisitor {
 
   private record Slot(long ref, long timestamp) {}
 
-  private long seriesRead;
   private long samplesRead;
   private long unknown;
 
@@ -55,7 +54,6 @@ final class Replay implements WalVisitor {
 
   @Override
   public void series(long ref, Labels labels) {
-    seriesRead++;
     if (head.admitStored(ref, labels)) {
       know(ref, head.restore(ref, labels));
     }

@@ -54,7 +54,7 @@ public record Finding(
         cut < 0 ? "" : text.substring(cut + 2));
   }
 
-  /// @param mainFile stands for the file of a problem that is in no one file
+  /// A problem that is in no one file is attributed to `mainFile`.
   public static Finding of(Level level, Problems.Problem problem, Path mainFile) {
     String file = problem.file().isEmpty() ? mainFile.toString() : problem.file();
     return of(file, problem.line(), level, level.code(), problem.text());
