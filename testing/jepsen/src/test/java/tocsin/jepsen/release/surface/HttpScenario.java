@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -352,7 +353,13 @@ final class HttpScenario {
             "POST " + OWN + "/replay",
             "{\"from\": \"{earlier}\", \"to\": \"{now}\", \"compare\": true}");
     member.set("replay", job.path("id").asText());
-    member.await(OWN + "/replay/{replay}", "\"report\"");
+    // Each side goes on for two hours after the range, and flushes some groups every second. That
+    // takes half a minute of CPU time, for which the other tests compete.
+    member.await(
+        OWN + "/replay/{replay}",
+        "the replay has its report",
+        Duration.ofMinutes(5),
+        body -> assertThat(body).contains("\"report\""));
     member.get(OWN + "/replay");
     for (String format : List.of("html", "md", "txt")) {
       member.get(OWN + "/replay/{replay}/report." + format);

@@ -96,10 +96,14 @@ final class ObservedMember implements AutoCloseable {
 
   /// Repeats a GET until its body passes the assertion.
   JsonNode await(String path, String goal, Consumer<String> assertion) {
+    return await(path, goal, DEADLINE, assertion);
+  }
+
+  JsonNode await(String path, String goal, Duration deadline, Consumer<String> assertion) {
     var matched = new ArrayList<HttpResponse<String>>();
     Waiting.until(
         goal,
-        DEADLINE,
+        deadline,
         () -> {
           HttpResponse<String> response = send("GET " + path, "", new byte[0]);
           assertion.accept(response.body());
