@@ -288,7 +288,7 @@ public final class ReplayRun {
     pipeline.ifPresent(target -> firstPages.watch(target.pipeline(), loop::now));
     pipeline.ifPresent(target -> recorded.schedule(loop, target));
     Instant rulesStart = input.from().minus(side.warmUp());
-    advance(loop, rulesStart, progress, 0);
+    advance(loop, rulesStart, progress);
     var dependencies =
         new RuleReplay.Dependencies(
             new MemorySeries(),
@@ -311,17 +311,24 @@ public final class ReplayRun {
     RuleFailures failures = evaluate(rules, rulesStart, progress);
     if (pipeline.isPresent() && side.overtime().isPositive()) {
       keepOpen(rules, loop, pipeline.get());
-      advance(loop, input.to().plus(side.overtime()), progress, 1);
+      advance(loop, input.to().plus(side.overtime()), progress);
     }
     return result(recorded, failures, began);
   }
 
-  private static void advance(VirtualLoop loop, Instant to, Progress progress, double done)
+  private void advance(VirtualLoop loop, Instant to, Progress progress)
       throws InterruptedException {
     while (loop.now().isBefore(to)) {
       loop.advanceTo(Collections.min(List.of(loop.now().plus(MAX_STEP), to)));
-      progress.at(done);
+      progress.at(doneAt(loop.now()));
     }
+  }
+
+  /// The completed fraction of the warm-up, the range and the overtime.
+  private double doneAt(Instant at) {
+    Instant start = input.from().minus(side.warmUp());
+    double whole = (double) Duration.between(start, input.to().plus(side.overtime())).toMillis();
+    return Math.max(0, (double) Duration.between(start, at).toMillis() / whole);
   }
 
   /// Stops the rules. Their firing alerts go on, and their pending ones fire when they are due.
@@ -362,7 +369,6 @@ public final class ReplayRun {
                     .multipliedBy(RuleFailures.EVALUATIONS_BETWEEN_CHECKS))
             .min(Comparator.naturalOrder())
             .orElse(MAX_STEP);
-    double whole = (double) Duration.between(start, input.to()).toMillis();
     for (Instant at = start; at.isBefore(input.to()); ) {
       Optional<Instant> changes = timeline.changeAfter(at);
       // A replay can be cancelled only between steps.
@@ -373,7 +379,7 @@ public final class ReplayRun {
       if (changes.equals(Optional.of(at))) {
         replaceGroups(rules, at);
       }
-      progress.at((double) Duration.between(start, at).toMillis() / whole);
+      progress.at(doneAt(at));
     }
     return failures;
   }

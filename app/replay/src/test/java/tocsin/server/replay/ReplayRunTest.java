@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -131,6 +132,20 @@ class ReplayRunTest {
   private Run run(int threshold) throws InterruptedException {
     Instant to = DAY.plus(Duration.ofDays(2));
     return ReplayRun.run(input(DAY, to), change(threshold), _ -> {});
+  }
+
+  @Test
+  void aComparisonIsNotCompleteBeforeItsOvertimeHasRun() throws InterruptedException {
+    var reported = new ArrayList<Double>();
+
+    var _ =
+        Baseline.report(
+            input(DAY, DAY.plusSeconds(60)),
+            Optional.of(new Baseline(change(5))),
+            change(5),
+            reported::add);
+
+    assertThat(reported).isSorted().endsWith(1.0).containsOnlyOnce(1.0);
   }
 
   @Test
