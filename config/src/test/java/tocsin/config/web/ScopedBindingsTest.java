@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -50,14 +51,16 @@ oidc:
 """;
 
   @TempDir private Path folder;
-  private Problems problems = new Problems();
+  private final List<String> warnings = new ArrayList<>();
 
   private WebConfig read(String text, WebConfig previous) throws Exception {
     Path file =
         Files.writeString(
             folder.resolve("web.yml"), text.replace("HASH", "$2y$10$" + ".".repeat(53)));
-    problems = new Problems();
-    return WebConfigFile.reload(file, previous, problems);
+    var problems = new Problems();
+    WebConfig config = WebConfigFile.reload(file, previous, problems);
+    problems.warnings().forEach(warning -> warnings.add(warning.toString()));
+    return config;
   }
 
   private WebConfig change(String before, String after) throws Exception {
@@ -80,7 +83,7 @@ oidc:
     assertThat(methods.tokens().getFirst().grant()).isEqualTo(grant(Role.SENDER, "db"));
     assertThat(methods.oidc().orElseThrow().roles().grantsOf(List.of("any")))
         .containsExactly(grant(Role.VIEWER, "public"));
-    assertThat(problems.warnings()).isEmpty();
+    assertThat(warnings).isEmpty();
   }
 
   @Test
@@ -150,10 +153,7 @@ public            | secret                 | default role is viewer for namespac
   void aWiderScopeIsReported(String before, String after, String warning) throws Exception {
     change(before, after);
 
-    assertThat(problems.warnings())
-        .singleElement()
-        .asString()
-        .contains("wider than before", warning);
+    assertThat(warnings).singleElement().asString().contains("wider than before", warning);
   }
 
   @Test
@@ -162,6 +162,6 @@ public            | secret                 | default role is viewer for namespac
     change("boss: admin", "boss: {role: admin, scope: {namespace: shop}}");
     change("role: editor", "role: sender");
 
-    assertThat(problems.warnings()).isEmpty();
+    assertThat(warnings).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +51,7 @@ final class WebConfigReloadTest {
           """;
 
   @TempDir private Path folder;
-  private Problems problems = new Problems();
+  private final List<String> warnings = new ArrayList<>();
 
   private Path write(String text) throws Exception {
     return Files.writeString(
@@ -59,8 +60,10 @@ final class WebConfigReloadTest {
 
   private WebConfig edit(String before, String after) throws Exception {
     WebConfig previous = WebConfigFile.reload(write(before), WebConfig.OPEN);
-    problems = new Problems();
-    return WebConfigFile.reload(write(after), previous, problems);
+    var problems = new Problems();
+    WebConfig config = WebConfigFile.reload(write(after), previous, problems);
+    problems.warnings().forEach(warning -> warnings.add(warning.toString()));
+    return config;
   }
 
   @ParameterizedTest
@@ -83,7 +86,7 @@ final class WebConfigReloadTest {
     assertThatThrownBy(() -> edit(USERS, text)).hasMessageContaining("write {}");
 
     assertThat(edit(USERS, "{}").requiresAuthentication()).isFalse();
-    assertThat(problems.warnings()).singleElement().asString().contains("authentication is off");
+    assertThat(warnings).singleElement().asString().contains("authentication is off");
   }
 
   @ParameterizedTest
@@ -92,7 +95,7 @@ final class WebConfigReloadTest {
     WebConfig config = edit(USERS + "roles: {boss: admin}", USERS + roles);
 
     assertThat(List.of(config.role("boss"), config.role("reader"))).containsOnly(Role.VIEWER);
-    assertThat(problems.warnings()).isEmpty();
+    assertThat(warnings).isEmpty();
   }
 
   @ParameterizedTest
@@ -117,7 +120,7 @@ final class WebConfigReloadTest {
   @Test
   void noPrefixOfAFileMakesAnAdminOrDropsClientCertificates() throws Exception {
     WebConfig strict = edit(STRICT, STRICT);
-    assertThat(problems.warnings()).isEmpty();
+    assertThat(warnings).isEmpty();
     int accepted = 0;
     for (int length = 0; length < STRICT.length(); length++) {
       Path file = write(STRICT.substring(0, length));
@@ -154,14 +157,12 @@ final class WebConfigReloadTest {
   void aDeliberateWideningIsReported(String before, String after, String warning) throws Exception {
     edit(STRICT, STRICT.replace(before, after));
 
-    assertThat(problems.warnings())
-        .singleElement()
-        .asString()
-        .contains("wider than before", warning);
+    assertThat(warnings).singleElement().asString().contains("wider than before", warning);
   }
 
   @Test
   void aStartWarnsOfBlankSettingsAndOfASecondDocument() throws Exception {
+    var problems = new Problems();
     LoadedWebConfig.load(write("basic_auth_users:\n---\n" + USERS), problems);
 
     assertThat(Problems.lines(problems.warnings()))
