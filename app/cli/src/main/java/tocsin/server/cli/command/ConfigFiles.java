@@ -94,7 +94,10 @@ public final class ConfigFiles {
   }
 
   public static AlertmanagerFile.Read read(Path file, String text) {
-    var problems = new Problems();
+    return read(file, text, new Problems());
+  }
+
+  public static AlertmanagerFile.Read read(Path file, String text, Problems problems) {
     return reader()
         .read(file, text, problems)
         .orElseThrow(() -> new CommandException(problems.report().strip()));

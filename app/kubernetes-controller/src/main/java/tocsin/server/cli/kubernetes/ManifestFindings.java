@@ -58,7 +58,8 @@ public final class ManifestFindings implements ManifestChecker {
           check.convert(
               Manifests.read(List.of(file), "default", InputStream.nullInputStream(), problems),
               false),
-          ConfigFiles.read(routing.orElse(file), routing.map(ConfigFiles::text).orElse(ANY_SERVER)),
+          ConfigFiles.read(
+              routing.orElse(file), routing.map(ConfigFiles::text).orElse(ANY_SERVER), problems),
           (_, advisories) -> add.accept(Level.ADVISORY, advisories),
           (_, errors) -> add.accept(Level.ERROR, errors));
     } catch (CommandException | IOException e) {
