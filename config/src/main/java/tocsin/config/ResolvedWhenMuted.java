@@ -63,13 +63,6 @@ public record ResolvedWhenMuted(Optional<Boolean> global) {
   }
 
   private static void warn(Fields fields, String key, String reason) {
-    fields
-        .node(key)
-        .ifPresent(at ->
-            fields
-                .problems()
-                .warn(
-                    new Problems.Problem(
-                        at.file(), at.line(), at.path(), "has no effect: " + reason)));
+    fields.node(key).ifPresent(at -> fields.problems().warn(at, "has no effect: " + reason));
   }
 }

@@ -179,7 +179,6 @@ public final class AlertmanagerFile {
       Path file, ConfigDocument document, MustacheFields mustache, Problems problems) {
     Fields fields = Fields.of(mustache.over(document.expanded()), problems);
     Path folder = file.toAbsolutePath().getParent();
-
     Path base = folder == null ? Path.of("") : folder;
     Optional<TracingSettings> tracing = fields.fields("tracing").flatMap(TracingReader::read);
     List<EventOutput.Named> eventOutputs =

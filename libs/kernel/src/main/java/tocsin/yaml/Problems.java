@@ -92,11 +92,7 @@ public final class Problems {
 
   /// One line for each: `alertmanager.yml:14: route.group_wait: …`.
   public String report() {
-    var text = new StringBuilder();
-    for (Problem problem : all()) {
-      text.append(problem).append('\n');
-    }
-    return text.toString();
+    return isEmpty() ? "" : lines(all()) + "\n";
   }
 
   /// One line for each, in the given order.
