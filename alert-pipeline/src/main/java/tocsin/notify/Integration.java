@@ -38,11 +38,6 @@ public record Integration(
         notifier);
   }
 
-  /// An integration that does not open incidents.
-  public Integration(String name, int index, boolean sendResolved, Notifier notifier) {
-    this(name, index, sendResolved, false, 0, notifier);
-  }
-
   /// Its notification log key for a group and receiver.
   public LogKey key(String group, String receiver) {
     return new LogKey(group, receiver, name, index);

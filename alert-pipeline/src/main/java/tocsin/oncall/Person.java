@@ -17,21 +17,12 @@ public record Person(String name, List<String> aliases, List<Contact> contacts) 
   ///
   /// @param after the time since a step reached the person
   public record Contact(
-      String receiver, Duration after, Optional<Duration> every, StepFilter filter) {
-    /// A contact for every alert.
-    public Contact(String receiver, Duration after, Optional<Duration> every) {
-      this(receiver, after, every, StepFilter.NONE);
-    }
-  }
+      String receiver, Duration after, Optional<Duration> every, StepFilter filter) {}
 
   public Person {
     aliases = List.copyOf(aliases);
 
     contacts = contacts.stream().sorted(Comparator.comparing(Contact::after)).toList();
-  }
-
-  public Person(String name, List<Contact> contacts) {
-    this(name, List.of(), contacts);
   }
 
   boolean has(String receiver) {

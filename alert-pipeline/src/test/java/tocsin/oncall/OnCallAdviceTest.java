@@ -36,7 +36,10 @@ final class OnCallAdviceTest {
 
   private static List<String> advice(Rotation... rotations) {
     var ana =
-        new Person("ana", List.of(new Person.Contact("ana", Duration.ZERO, Optional.empty())));
+        new Person(
+            "ana",
+            List.of(),
+            List.of(new Person.Contact("ana", Duration.ZERO, Optional.empty(), StepFilter.NONE)));
     var schedule =
         new Schedule(
             "db",

@@ -24,6 +24,7 @@ import tocsin.oncall.Roster;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.ScheduleProblem;
 import tocsin.oncall.Step;
+import tocsin.oncall.StepFilter;
 
 /// Three members and a calendar that is fetched every five minutes.
 final class CalendarsTest {
@@ -36,10 +37,13 @@ final class CalendarsTest {
 
   private Schedule schedule(int address) {
     var people = new HashMap<String, Person>();
-    people.put("ana", new Person("ana", List.of()));
+    people.put("ana", new Person("ana", List.of(), List.of()));
     people.put(
         "ben",
-        new Person("ben", List.of(new Person.Contact("chat", Duration.ZERO, Optional.empty()))));
+        new Person(
+            "ben",
+            List.of(),
+            List.of(new Person.Contact("chat", Duration.ZERO, Optional.empty(), StepFilter.NONE))));
     return new Schedule(
         "db",
         Optional.empty(),

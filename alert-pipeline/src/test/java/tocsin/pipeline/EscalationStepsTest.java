@@ -23,6 +23,7 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.Step;
+import tocsin.oncall.StepFilter;
 import tocsin.pipeline.World.Member;
 
 /// The route's receiver `pager` is first flushed at 10 s, then every 30 s, and repeats after 4 h.
@@ -43,7 +44,10 @@ final class EscalationStepsTest {
     for (String name : List.of("ana", "ben", "cy")) {
       people.put(
           name,
-          new Person(name, List.of(new Person.Contact(name, Duration.ZERO, Optional.empty()))));
+          new Person(
+              name,
+              List.of(),
+              List.of(new Person.Contact(name, Duration.ZERO, Optional.empty(), StepFilter.NONE))));
     }
   }
 
@@ -79,10 +83,14 @@ final class EscalationStepsTest {
         "ana",
         new Person(
             "ana",
+            List.of(),
             List.of(
-                new Person.Contact("ana", Duration.ZERO, Optional.empty()),
+                new Person.Contact("ana", Duration.ZERO, Optional.empty(), StepFilter.NONE),
                 new Person.Contact(
-                    "ana-call", Duration.ofMinutes(2), Optional.of(Duration.ofMinutes(3))))));
+                    "ana-call",
+                    Duration.ofMinutes(2),
+                    Optional.of(Duration.ofMinutes(3)),
+                    StepFilter.NONE))));
   }
 
   private Schedule db() {

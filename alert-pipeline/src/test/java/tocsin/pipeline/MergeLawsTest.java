@@ -88,7 +88,7 @@ final class MergeLawsTest {
   @Test
   void missedIncidents() {
     Instant start = Instant.EPOCH;
-    var skip = new BacklogEntry.Skip(Muting.Cause.SILENCE, List.of("id"), "silenced by id");
+    var skip = BacklogEntry.Skip.muted(Muting.Cause.SILENCE, List.of("id"), "silenced by id");
     var schema = BacklogSchema.of(Duration.ZERO);
     Supplier<BacklogEntry> entries =
         () ->
@@ -97,7 +97,7 @@ final class MergeLawsTest {
                 List.of(BacklogEntry.Phase.values()).get(random.nextInt(3)),
                 time(),
                 member(),
-                Map.of(member(), skip));
+                Map.of(member(), random.nextBoolean() ? skip : BacklogEntry.Skip.NOTIFIED));
     check(schema, entries);
     BacklogEntry entry = entries.get();
     assertThat(schema.values().decode(schema.values().encode(entry))).isEqualTo(entry);

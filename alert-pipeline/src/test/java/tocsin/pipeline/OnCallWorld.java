@@ -29,6 +29,7 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.Step;
+import tocsin.oncall.StepFilter;
 import tocsin.outbox.DeliveryPolicies;
 import tocsin.outbox.DeliveryPolicy;
 import tocsin.pipeline.World.Member;
@@ -73,7 +74,7 @@ final class OnCallWorld {
   /// Ana, Ben and Cy take turns, with the steps of the guide.
   OnCallWorld() {
     for (String name : List.of("ana", "ben", "cy")) {
-      people.put(name, new Person(name, List.of(contact(name, 0))));
+      people.put(name, new Person(name, List.of(), List.of(contact(name, 0))));
     }
     steps.put("pager", List.of(onCall(0), next(900), to("boss", 1800)));
     world.peerStep = Duration.ofSeconds(15);
@@ -94,7 +95,8 @@ final class OnCallWorld {
   }
 
   static Person.Contact contact(String receiver, int after) {
-    return new Person.Contact(receiver, Duration.ofSeconds(after), Optional.empty());
+    return new Person.Contact(
+        receiver, Duration.ofSeconds(after), Optional.empty(), StepFilter.NONE);
   }
 
   static Step onCall(int after) {

@@ -41,6 +41,7 @@ final class PagesByHandTest {
         "ben",
         new Person(
             "ben",
+            List.of(),
             List.of(
                 OnCallWorld.contact("ben", 0),
                 new Person.Contact("ben-call", Duration.ofMinutes(5), Optional.empty(), never))));

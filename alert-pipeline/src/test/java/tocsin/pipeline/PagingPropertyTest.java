@@ -93,7 +93,7 @@ final class PagingPropertyTest {
       String name = "p" + i;
       var contacts =
           List.of(contact(name + "-push", 0), contact(name + "-call", random.nextInt(60, 600)));
-      team.people.put(name, new Person(name, contacts.subList(0, random.nextInt(1, 3))));
+      team.people.put(name, new Person(name, List.of(), contacts.subList(0, random.nextInt(1, 3))));
     }
     team.shift = Duration.ofMinutes(random.nextBoolean() ? 10_080 : random.nextInt(40, 200));
     var steps = new ArrayList<>(List.of(onCall(0)));

@@ -32,6 +32,7 @@ import tocsin.oncall.Rosters;
 import tocsin.oncall.Rotation;
 import tocsin.oncall.Schedule;
 import tocsin.oncall.Step;
+import tocsin.oncall.StepFilter;
 import tocsin.outbox.DeliveryPolicy;
 import tocsin.outbox.IntegrationId;
 import tocsin.outbox.OutboxEntry;
@@ -147,7 +148,8 @@ final class PhonesTest {
             return Optional.of(followUp);
           }
         };
-    return new Receiver(name, List.of(new Integration("twilio", 0, sendResolved, notifier)));
+    return new Receiver(
+        name, List.of(new Integration("twilio", 0, sendResolved, false, 0, notifier)));
   }
 
   private Member startThree() {
@@ -155,9 +157,11 @@ final class PhonesTest {
     var ana =
         new Person(
             "ana",
+            List.of(),
             List.of(
-                new Person.Contact("first", Duration.ZERO, every),
-                new Person.Contact("second", Duration.ofMinutes(10), Optional.empty())));
+                new Person.Contact("first", Duration.ZERO, every, StepFilter.NONE),
+                new Person.Contact(
+                    "second", Duration.ofMinutes(10), Optional.empty(), StepFilter.NONE)));
     var rotation =
         new Rotation(
             List.of("ana"),

@@ -76,7 +76,10 @@ final class StepFiltersTest {
     OnCallWorld on = world();
     on.people.put(
         "ana",
-        new Person("ana", List.of(contact("ana", 0, LATER), contact("ana-call", 60, CRITICAL))));
+        new Person(
+            "ana",
+            List.of(),
+            List.of(contact("ana", 0, LATER), contact("ana-call", 60, CRITICAL))));
     on.start(3);
     fire(on, "warning");
     on.until(OPENS + 1_000);
@@ -86,7 +89,7 @@ final class StepFiltersTest {
   @Test
   void anUrgentAlertPassesByAPersonWhoHasNoStepForIt() {
     OnCallWorld on = world();
-    on.people.put("ana", new Person("ana", List.of(contact("ana", 0, LATER))));
+    on.people.put("ana", new Person("ana", List.of(), List.of(contact("ana", 0, LATER))));
     on.start(3);
     fire(on, "critical");
     on.until(1_000);
@@ -99,7 +102,9 @@ final class StepFiltersTest {
     on.people.put(
         "ana",
         new Person(
-            "ana", List.of(contact("ana", 0, StepFilter.NONE), contact("ana-call", 60, CRITICAL))));
+            "ana",
+            List.of(),
+            List.of(contact("ana", 0, StepFilter.NONE), contact("ana-call", 60, CRITICAL))));
     on.start(1);
     fire(on, "critical");
     on.until(100);
@@ -147,6 +152,7 @@ final class StepFiltersTest {
     on.people.replaceAll((name, _) ->
         new Person(
             name,
+            List.of(),
             random
                 .ints(1 + random.nextInt(2), 0, FILTERS.size())
                 .distinct()
@@ -199,6 +205,7 @@ final class StepFiltersTest {
         on.people.replaceAll((name, person) ->
             new Person(
                 name,
+                List.of(),
                 person.contacts().stream()
                     .filter(each -> applying.contains(FILTERS.indexOf(each.filter())))
                     .map(each ->

@@ -50,21 +50,9 @@ public final class Mesh implements Replication, AutoCloseable {
   private final AtomicBoolean isAside = new AtomicBoolean();
 
   /// A mesh over these links, with no maps yet.
-  public Mesh(Links links, LogStores logs, MeshTiming timing, PrometheusRegistry registry) {
-    this(links, logs, timing, registry, Optional.empty());
-  }
-
-  /// The same for loops that read their time from `wall`, which the peers then correct.
+  ///
+  /// @param wall present if the loops read their time from it, which the peers then correct
   public Mesh(
-      Links links,
-      LogStores logs,
-      MeshTiming timing,
-      PrometheusRegistry registry,
-      ClusterClock wall) {
-    this(links, logs, timing, registry, Optional.of(wall));
-  }
-
-  private Mesh(
       Links links,
       LogStores logs,
       MeshTiming timing,

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tocsin.config.variables.Variables;
 import tocsin.labels.Quoting;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode.Scalar;
 
@@ -62,7 +63,10 @@ final class EnvironmentExpander {
     boolean hasDefault = modifier.startsWith(":-") && !modifier.contains("${");
     if (match.group(3).isEmpty() || !(hasDefault || modifier.isEmpty())) {
       problems.add(
-          at, "expected ${%s} or ${%s:-default}; write $${ for a literal ${".formatted(name, name));
+          at,
+          new Diagnostic(
+              "expected ${%s} or ${%s:-default}".formatted(name, name),
+              "write $${ for a literal ${"));
       return "";
     }
     String reference = at.path().replaceAll("\\[\\d+]", "") + ": " + at.text();

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Mapping;
@@ -96,8 +97,9 @@ public final class FileUses {
     } else {
       problems.add(
           path,
-          "a file can only be used as the running configuration uses it; remove the"
-              + " field, or give its value inline");
+          new Diagnostic(
+              "a file can only be used as the running configuration uses it",
+              "remove the field, or give its value inline"));
     }
   }
 

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import tocsin.files.FileErrors;
 import tocsin.files.Globs;
 import tocsin.files.TextFiles;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -124,10 +125,9 @@ final class Includes {
       } else if (files.isEmpty()) {
         problems.add(
             pattern,
-            "\""
-                + pattern.text()
-                + "\" is not a file; expected a file or a pattern such as"
-                + " teams/*.yml");
+            new Diagnostic(
+                "\"" + pattern.text() + "\" is not a file",
+                "expected a file or a pattern such as teams/*.yml"));
       }
       return files;
     } catch (IOException | InvalidPathException e) {

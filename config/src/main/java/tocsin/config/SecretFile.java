@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
@@ -63,14 +64,17 @@ public record SecretFile(Scalar field, Path config) {
               && USUAL_PATH.matcher(value.text()).matches()) {
             problems.advise(
                 value,
-                "the value looks like a path, but is sent as the secret itself;"
-                    + " name a file in the key that ends in _file");
+                new Diagnostic(
+                    "the value looks like a path, but is sent as the secret itself",
+                    "name a file in the key that ends in _file"));
           } else if (SECRET_KEY.matcher(key).matches()
               && PLACEHOLDER.matcher(value.text()).matches()) {
             problems.advise(
                 value,
-                "the value is a placeholder in angle brackets, so every request"
-                    + " with it will be refused; write the secret itself");
+                new Diagnostic(
+                    "the value is a placeholder in angle brackets, so every request with it will be"
+                        + " refused",
+                    "write the secret itself"));
           }
         });
     return files;
@@ -115,28 +119,29 @@ public record SecretFile(Scalar field, Path config) {
   /// What is wrong with the file in a state, with its place, the consequence and the correction.
   public Optional<Problem> problem(State state) {
     String file = "the secret file " + quote(field.text());
-    String consequence = ", so every request that needs it will fail; ";
-    String message =
-        switch (state) {
-          case READABLE -> "";
-          case MISSING -> file + " does not exist" + consequence + "create or mount it";
-          case NOT_A_NAME ->
-              "no file has this name, which looks like the secret itself"
-                  + consequence
-                  + "remove _file from the key";
-          case DENIED ->
-              "this user may not read "
-                  + file
-                  + consequence
-                  + "change its group or mode, and those of its directories";
-          case DIRECTORY -> file + " is a directory" + consequence + "name the file in it";
-          case EMPTY -> file + " is empty" + consequence + "write the secret into it";
-        };
-    return message.isEmpty() ? Optional.empty() : Optional.of(Problem.at(field, message));
+    return switch (state) {
+      case READABLE -> Optional.empty();
+      case MISSING -> failing(file + " does not exist", "create or mount it");
+      case NOT_A_NAME ->
+          failing(
+              "no file has this name, which looks like the secret itself",
+              "remove _file from the key");
+      case DENIED ->
+          failing(
+              "this user may not read " + file,
+              "change its group or mode, and those of its directories");
+      case DIRECTORY -> failing(file + " is a directory", "name the file in it");
+      case EMPTY -> failing(file + " is empty", "write the secret into it");
+    };
   }
 
   /// The same for its state now.
   public Optional<Problem> problem() {
     return problem(state());
+  }
+
+  private Optional<Problem> failing(String cause, String correction) {
+    String message = cause + ", so every request that needs it will fail";
+    return Optional.of(Problem.at(field, new Diagnostic(message, correction)));
   }
 }

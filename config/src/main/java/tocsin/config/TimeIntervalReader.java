@@ -14,6 +14,7 @@ import tocsin.silence.SilenceWindows;
 import tocsin.template.TimeZones;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -46,8 +47,9 @@ public final class TimeIntervalReader {
           top.problems()
               .advise(
                   period,
-                  "this dash starts a period without limits, so the interval"
-                      + " always applies; remove the dash");
+                  new Diagnostic(
+                      "this dash starts a period without limits, so the interval always applies",
+                      "remove the dash"));
         }
       }
       if (all.put(name, intervals) != null) {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import tocsin.config.Shapes.Field;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 import tocsin.yaml.YamlNode.Mapping;
@@ -92,13 +93,14 @@ public final class ZeroValues {
     if (node instanceof Scalar scalar
         && scalar.text().isEmpty()
         && NEVER_EMPTY.matcher(field).matches()) {
-      problems.tolerate(node, "must not be empty; remove the field to use its default");
+      problems.tolerate(
+          node, new Diagnostic("must not be empty", "remove the field to use its default"));
     } else if (node instanceof Sequence list && NO_EMPTY_ITEMS.contains(field)) {
       list.items().stream()
           .filter(YamlNode::isNull)
-          .forEach(item -> problems.tolerate(item, "the list has an empty item"));
+          .forEach(item -> problems.tolerate(item, Diagnostic.of("the list has an empty item")));
     } else if (MAPPINGS.contains(field) && !(node instanceof Mapping)) {
-      problems.tolerate(node, "expected a mapping, found " + node.kind());
+      problems.tolerate(node, Diagnostic.of("expected a mapping, found " + node.kind()));
     }
   }
 

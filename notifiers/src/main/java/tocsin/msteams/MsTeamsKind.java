@@ -4,6 +4,7 @@ import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.integration.Settings;
 import tocsin.notify.Notifier;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// `msteams_configs`.
@@ -32,9 +33,9 @@ public final class MsTeamsKind implements IntegrationKind {
         .problems()
         .advise(
             fields.node(),
-            "Microsoft has ended Office 365 connectors, so these messages may not"
-                + " arrive. Create a workflow in Teams, and use its URL in"
-                + " msteamsv2_configs");
+            Diagnostic.of(
+                "Microsoft has ended Office 365 connectors, so these messages may not arrive."
+                    + " Create a workflow in Teams, and use its URL in msteamsv2_configs"));
     settings.done("msteams");
     return settings.build(connector);
   }

@@ -16,6 +16,7 @@ import tocsin.integration.Sha256;
 import tocsin.notify.Integration;
 import tocsin.notify.Notification;
 import tocsin.notify.Receiver;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// The `buttons` of one Slack integration, which acknowledge or silence the alerts of a message.
@@ -82,7 +83,8 @@ public final class SlackButtons {
       fields.problem("silence", "expected at most " + MAX_SILENCES + " durations");
     }
     if (silences.isEmpty() && !acknowledges) {
-      fields.problem("acknowledge", "no button is enabled; remove buttons instead");
+      fields.problem(
+          "acknowledge", new Diagnostic("no button is enabled", "remove buttons instead"));
     }
     if (comment.isBlank()) {
       fields.problem("comment", "must not be empty");

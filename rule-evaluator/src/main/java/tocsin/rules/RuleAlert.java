@@ -19,16 +19,4 @@ public record RuleAlert(
     double value,
     Optional<AlertState> state,
     Optional<Instant> lastSentAt,
-    Instant evaluatedAt) {
-
-  /// An alert that has the labels of its result.
-  public RuleAlert(
-      Labels labels,
-      Labels annotations,
-      double value,
-      Optional<AlertState> state,
-      Optional<Instant> lastSentAt,
-      Instant evaluatedAt) {
-    this(labels, labels, annotations, value, state, lastSentAt, evaluatedAt);
-  }
-}
+    Instant evaluatedAt) {}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import tocsin.duration.FractionalDuration;
 import tocsin.labels.Quoting;
 import tocsin.labels.TenantHeader;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -62,8 +63,9 @@ final class RuleDialects {
     if (offsets.size() > 1) {
       group.problem(
           "query_offset",
-          "query_offset, Mimir's evaluation_delay and vmalert's eval_delay are one"
-              + " setting; keep one");
+          new Diagnostic(
+              "query_offset, Mimir's evaluation_delay and vmalert's eval_delay are one setting",
+              "keep one"));
     }
     return offsets.stream().findFirst();
   }
@@ -141,8 +143,10 @@ final class RuleDialects {
         && !fields.node(key.name()).map(value -> isHonoured(key, value)).orElse(true)) {
       fields.problem(
           key.name(),
-          "\"%s\" is a %s extension that Tocsin cannot honour; %s"
-              .formatted(key.name(), key.dialect(), key.advice()));
+          new Diagnostic(
+              "\"%s\" is a %s extension that Tocsin cannot honour"
+                  .formatted(key.name(), key.dialect()),
+              key.advice()));
     }
   }
 

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tocsin.metering.RequestMemory;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
@@ -117,9 +118,10 @@ final class RuleDocuments {
     if (sections.size() == known) {
       unparsed++;
     }
-    String skipped = "; the YAML document from line " + (linesBefore + 1) + " is skipped";
+    String skipped = "the YAML document from line " + (linesBefore + 1) + " is skipped";
     for (Problem error : own.all()) {
-      problems.recover(new Problem(file, error.line(), error.field(), error.message() + skipped));
+      problems.recover(
+          new Problem(file, error.line(), error.field(), new Diagnostic(error.message(), skipped)));
     }
     return List.of();
   }

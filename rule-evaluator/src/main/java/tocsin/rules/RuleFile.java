@@ -11,6 +11,7 @@ import java.util.SequencedMap;
 import tocsin.labels.LabelNames;
 import tocsin.labels.Labels;
 import tocsin.metering.RequestMemory;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -269,7 +270,9 @@ public final class RuleFile {
     if (name.contains("{") || name.contains("}")) {
       fields.problem(
           "record",
-          place + "braces present in the recording rule name; should it be in expr?: " + name);
+          new Diagnostic(
+              place + "braces present in the recording rule name",
+              "should it be in expr?: " + name));
     } else if (!LabelNames.isUtf8(name)) {
       fields.problem("record", place + "invalid recording rule name: " + name);
     }

@@ -39,17 +39,6 @@ public record RuleGroupView(
     this(spec, interval, rules, lastEvaluation, lastDuration, ticks, owner, false);
   }
 
-  /// A group without an owner.
-  public RuleGroupView(
-      RuleGroupSpec spec,
-      Duration interval,
-      List<RuleView> rules,
-      Optional<Instant> lastEvaluation,
-      Duration lastDuration,
-      List<RuleGroupMark.Tick> ticks) {
-    this(spec, interval, rules, lastEvaluation, lastDuration, ticks, Optional.empty());
-  }
-
   /// Copies the lists.
   public RuleGroupView {
     rules = List.copyOf(rules);
@@ -107,30 +96,6 @@ public record RuleGroupView(
           history,
           lateData,
           List.of());
-    }
-
-    /// A rule whose input is on time.
-    public RuleView(
-        RuleSpec spec,
-        String query,
-        String state,
-        String health,
-        String lastError,
-        Optional<Instant> lastEvaluation,
-        Duration lastDuration,
-        List<RuleAlert> alerts,
-        History history) {
-      this(
-          spec,
-          query,
-          state,
-          health,
-          lastError,
-          lastEvaluation,
-          lastDuration,
-          alerts,
-          history,
-          Optional.empty());
     }
 
     /// Copies the lists.

@@ -240,6 +240,7 @@ class RestorationTest {
     var alert =
         new RuleAlert(
             Labels.of("alertname", "Down"),
+            Labels.of("alertname", "Down"),
             Labels.EMPTY,
             0,
             Optional.of(new AlertState.Pending(NOW.minusSeconds(60))),

@@ -34,6 +34,7 @@ class RuleStateSchemaTest extends SchemaProperties<RuleAlertKey, RuleAlert> {
     var alert =
         new RuleAlert(
             Labels.of("alertname", "A"),
+            Labels.of("alertname", "A"),
             Labels.of("summary", "s"),
             draw.doubleBetween(0, 2),
             draw.optional(() -> state(draw)),

@@ -3,6 +3,7 @@ package tocsin.late.missed;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tocsin.alert.Alert;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
@@ -44,36 +45,31 @@ public record BacklogEntry(
     DONE
   }
 
-  /// Why a route would not have notified an incident. The stored form always has a cause, which
-  /// means nothing unless the skip [is a mute][#isMute].
+  /// Why a route would not have notified an incident.
   ///
-  /// @param by what the mute stage of `cause` reports
+  /// @param mute the stage that muted it, if one did
+  /// @param by what that stage reports
   /// @param text the reason for people
-  public record Skip(Muting.Cause cause, List<String> by, String text) {
+  public record Skip(Reason reason, Optional<Muting.Cause> mute, List<String> by, String text) {
     static final Skip TOO_SHORT =
-        new Skip(Muting.Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait");
+        new Skip(
+            Reason.ENDED_BEFORE_FLUSH, Optional.empty(), List.of(), "it ended within group_wait");
     public static final Skip NOTIFIED =
-        new Skip(Muting.Cause.MUTE_TIME, List.of("notified"), "it was notified as it began");
+        new Skip(Reason.NOT_NEEDED, Optional.empty(), List.of(), "it was notified as it began");
 
     /// Copies the list.
     public Skip {
       by = List.copyOf(by);
     }
 
-    boolean isMute() {
-      return !equals(TOO_SHORT) && !equals(NOTIFIED);
-    }
-
-    /// The typed reason.
-    public Reason reason() {
-      if (!isMute()) {
-        return equals(TOO_SHORT) ? Reason.ENDED_BEFORE_FLUSH : Reason.NOT_NEEDED;
-      }
-      return switch (cause) {
-        case INHIBITION -> Reason.INHIBITED;
-        case SILENCE -> Reason.SILENCED;
-        case ACTIVE_TIME, MUTE_TIME -> Reason.TIME_MUTED;
-      };
+    public static Skip muted(Muting.Cause cause, List<String> by, String text) {
+      Reason reason =
+          switch (cause) {
+            case INHIBITION -> Reason.INHIBITED;
+            case SILENCE -> Reason.SILENCED;
+            case ACTIVE_TIME, MUTE_TIME -> Reason.TIME_MUTED;
+          };
+      return new Skip(reason, Optional.of(cause), by, text);
     }
   }
 

@@ -1,7 +1,9 @@
 package tocsin.late.missed;
 
+import com.google.common.collect.ImmutableBiMap;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.List;
 import tocsin.alerts.AlertSchema;
 import tocsin.late.missed.BacklogEntry.Phase;
 import tocsin.late.missed.BacklogEntry.Skip;
@@ -15,6 +17,17 @@ import tocsin.replica.MapSchema.Trait;
 
 /// The replicated map `missed-incidents`. The later phase wins, and then the newest write.
 public final class BacklogSchema {
+  /// The format has only mutes, so these two stand for the other skips. Their words must not
+  /// change.
+  private static final ImmutableBiMap<Skip, Skip> STORED_AS =
+      ImmutableBiMap.of(
+          Skip.TOO_SHORT,
+              Skip.muted(
+                  Muting.Cause.MUTE_TIME, List.of("group_wait"), "it ended within group_wait"),
+          Skip.NOTIFIED,
+              Skip.muted(
+                  Muting.Cause.MUTE_TIME, List.of("notified"), "it was notified as it began"));
+
   private static final Codec<BacklogEntry.Key> KEYS =
       Codec.of(
           1,
@@ -40,8 +53,13 @@ public final class BacklogSchema {
     out.text(entry.phase().name()).instant(entry.since()).text(entry.owner());
     out.map(
         entry.skips(),
-        (route, skip) ->
-            out.text(route).text(skip.cause().name()).list(skip.by(), out::text).text(skip.text()));
+        (route, skip) -> {
+          Skip stored = STORED_AS.getOrDefault(skip, skip);
+          out.text(route)
+              .text(stored.mute().orElseThrow().name())
+              .list(stored.by(), out::text)
+              .text(stored.text());
+        });
   }
 
   private static BacklogEntry read(FieldReader in) {
@@ -50,8 +68,11 @@ public final class BacklogSchema {
         Phase.valueOf(in.text()),
         in.instant(),
         in.text(),
-        in.map(
-            in::text,
-            () -> new Skip(Muting.Cause.valueOf(in.text()), in.list(in::text), in.text())));
+        in.map(in::text, () -> skip(in)));
+  }
+
+  private static Skip skip(FieldReader in) {
+    Skip stored = Skip.muted(Muting.Cause.valueOf(in.text()), in.list(in::text), in.text());
+    return STORED_AS.inverse().getOrDefault(stored, stored);
   }
 }

@@ -215,7 +215,7 @@ public final class BacklogTable {
           return present.mutedBy(alert, route, nominal, wall);
         }
         BacklogEntry.Skip skip = incident.get().skips().get(route.id());
-        return skip != null && skip.isMute() && skip.cause() == cause() ? skip.by() : List.of();
+        return skip != null && skip.mute().equals(Optional.of(cause())) ? skip.by() : List.of();
       }
     };
   }
@@ -224,7 +224,7 @@ public final class BacklogTable {
   public Optional<String> whyNotDue(Alert alert, Route route) {
     return judged(alert)
         .map(incident -> incident.skips().get(route.id()))
-        .filter(skip -> !skip.isMute())
+        .filter(skip -> skip.mute().isEmpty())
         .map(BacklogEntry.Skip::text);
   }
 

@@ -130,7 +130,8 @@ public final class PastMuting {
             .limit(MAX_REASONS)
             .map(Skip::text)
             .collect(Collectors.joining(", then ", AT_THE_TIME, ""));
-    return Optional.of(new Skip(reasons.getFirst().cause(), reasons.getFirst().by(), text));
+    Skip first = reasons.getFirst();
+    return Optional.of(new Skip(first.reason(), first.mute(), first.by(), text));
   }
 
   /// An incident that is shorter than `group_wait` can still meet the flush of an older group.
@@ -256,6 +257,6 @@ public final class PastMuting {
   }
 
   private static Skip reason(Cause cause, List<String> by, List<String> names) {
-    return new Skip(cause, by, cause.words(names));
+    return Skip.muted(cause, by, cause.words(names));
   }
 }

@@ -12,6 +12,7 @@ import java.time.Clock;
 import java.util.Random;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
+import tocsin.memory.MemoryBudget;
 import tocsin.storage.ingest.IngestMetrics;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.ingest.RemoteWriteReceiver;
@@ -34,7 +35,10 @@ public final class StoreServer {
     System.out.printf("open after %d ms%n", (System.nanoTime() - started) / 1_000_000);
     var receiver =
         new RemoteWriteReceiver(
-            store, Clock.systemUTC(), new IngestMetrics(registry), new Metadata());
+            store,
+            Clock.systemUTC(),
+            new IngestMetrics(registry),
+            new Metadata(MemoryBudget.unlimited()));
     var address =
         new InetSocketAddress(InetAddress.getLoopbackAddress(), Integer.parseInt(arguments[0]));
     HttpServer server = HttpServer.create(address, 0);

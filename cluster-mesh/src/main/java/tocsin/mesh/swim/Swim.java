@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 
 /// The SWIM membership protocol of one member. Confined to its loop.
@@ -54,19 +53,6 @@ public final class Swim {
   private long gossipAt;
   private long syncAt;
   private long impostorAt = Long.MIN_VALUE / 2;
-
-  /// Creates a member with no peers. Its incarnation starts at the wall time, so that it supersedes
-  /// updates about an earlier process.
-  public Swim(
-      String name,
-      String address,
-      SwimTiming timing,
-      EventLoop loop,
-      Network network,
-      IntegrationStatuses integrations) {
-    this(
-        name, address, timing, ClusterTiming.DEFAULT.silenceTimeout(), loop, network, integrations);
-  }
 
   /// The same with another silence timeout.
   ///

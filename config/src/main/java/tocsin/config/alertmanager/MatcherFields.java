@@ -9,6 +9,7 @@ import tocsin.labels.LabelNames;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.labels.MatcherParser;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -52,11 +53,11 @@ final class MatcherFields {
                         .problems()
                         .tolerate(
                             map.node(),
-                            "invalid regexp value for \""
-                                + name
-                                + "\": it is null, which matches"
-                                + " only alerts without this"
-                                + " label"));
+                            Diagnostic.of(
+                                "invalid regexp value for \""
+                                    + name
+                                    + "\": it is null, which matches only alerts without this"
+                                    + " label")));
           }
         });
     return all;
@@ -77,7 +78,9 @@ final class MatcherFields {
       }
       return matchers;
     } catch (IllegalArgumentException e) {
-      fields.problems().add(item, e.getMessage() + pasted.map(cause -> "; " + cause).orElse(""));
+      fields
+          .problems()
+          .add(item, new Diagnostic(String.valueOf(e.getMessage()), pasted.orElse("")));
       return List.of();
     }
   }

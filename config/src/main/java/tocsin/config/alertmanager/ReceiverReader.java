@@ -15,6 +15,7 @@ import tocsin.notify.Integration;
 import tocsin.notify.Notifier;
 import tocsin.notify.Receiver;
 import tocsin.notify.plan.MuteAction;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -140,7 +141,7 @@ final class ReceiverReader {
           .problems()
           .tolerate(
               telegram.node(),
-              "missing chat_id or chat_id_file on telegram_config: 0 is not a chat");
+              Diagnostic.of("missing chat_id or chat_id_file on telegram_config: 0 is not a chat"));
     }
   }
 }

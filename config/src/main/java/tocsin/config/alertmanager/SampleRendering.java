@@ -9,12 +9,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import tocsin.gotemplate.TemplateException.MissingField;
 import tocsin.labels.Labels;
 import tocsin.metering.Pacing;
 import tocsin.template.TemplateData;
 import tocsin.template.TemplateException;
 import tocsin.template.Templates;
 import tocsin.text.Spelling;
+import tocsin.yaml.Diagnostic;
 
 /// Renders templates for a firing and a resolved alert, to find what is wrong whatever the alerts
 /// are. An error that other labels could avoid is left alone.
@@ -22,8 +24,11 @@ final class SampleRendering {
   /// A template that needs more is not judged, so that it cannot delay a reload.
   private static final long MAX_STEPS = 20_000;
 
-  private static final Pattern NO_FIELD =
-      Pattern.compile("can't evaluate field (\\w{1,60}) in type \\*?template\\.(\\w+)");
+  private static final int MAX_FIELD_LENGTH = 60;
+
+  /// The Go types of the data that templates get.
+  private static final Pattern DATA_TYPE = Pattern.compile("\\*?template\\.(\\w+)");
+
   private static final Pattern STATUS =
       Pattern.compile("\\b(?:eq|ne) +[$\\w]*\\.Status +\"(Firing|FIRING|Resolved|RESOLVED)\"");
   private static final List<String> ALERT_FIELDS =
@@ -41,7 +46,7 @@ final class SampleRendering {
   private static final List<TemplateData> SAMPLES = List.of(sample("firing"), sample("resolved"));
 
   private final Templates templates;
-  private final Map<String, Optional<String>> known = new HashMap<>();
+  private final Map<String, Optional<Diagnostic>> known = new HashMap<>();
 
   SampleRendering(Templates templates) {
     this.templates = templates;
@@ -74,7 +79,7 @@ final class SampleRendering {
   }
 
   /// The mistake in a valid template, with its correction.
-  Optional<String> mistake(String template) {
+  Optional<Diagnostic> mistake(String template) {
     return known.computeIfAbsent(
         template,
         _ ->
@@ -87,32 +92,35 @@ final class SampleRendering {
                         .results()
                         .findFirst()
                         .map(found ->
-                            "a status is never \"%s\"; write \"%s\""
-                                .formatted(
-                                    found.group(1), found.group(1).toLowerCase(Locale.ROOT)))));
+                            new Diagnostic(
+                                "a status is never \"%s\"".formatted(found.group(1)),
+                                "write \"%s\""
+                                    .formatted(found.group(1).toLowerCase(Locale.ROOT))))));
   }
 
-  private Optional<String> missingField(String template, TemplateData sample) {
-    String error = Pacing.within(MAX_STEPS, () -> error(template, sample));
-    return NO_FIELD
-        .matcher(error)
-        .results()
-        .findFirst()
-        .map(found -> {
-          String field = found.group(1);
-          return "this template will fail, because there is no field ."
-              + field
-              + " here"
-              + correction(field, found.group(2));
-        });
+  private Optional<Diagnostic> missingField(String template, TemplateData sample) {
+    return Pacing.within(MAX_STEPS, () -> failure(template, sample))
+        .filter(field -> field.name().length() <= MAX_FIELD_LENGTH)
+        .flatMap(field ->
+            DATA_TYPE
+                .matcher(field.type())
+                .results()
+                .filter(type -> type.start() == 0)
+                .findFirst()
+                .map(type ->
+                    new Diagnostic(
+                        "this template will fail, because there is no field ."
+                            + field.name()
+                            + " here",
+                        correction(field.name(), type.group(1)))));
   }
 
-  private String error(String template, TemplateData sample) {
+  private Optional<MissingField> failure(String template, TemplateData sample) {
     try {
       var _ = templates.expandText(template, sample);
-      return "";
+      return Optional.empty();
     } catch (TemplateException e) {
-      return String.valueOf(e.getMessage());
+      return e.missingField();
     }
   }
 
@@ -120,13 +128,13 @@ final class SampleRendering {
     if (type.equals("Data") && ALERT_FIELDS.contains(field)) {
       String common =
           DATA_FIELDS.contains("Common" + field) ? "write .Common" + field + ", or " : "";
-      return "; " + common + "use it inside range .Alerts";
+      return common + "use it inside range .Alerts";
     }
     if (type.equals("Alert") && DATA_FIELDS.contains(field)) {
-      return "; inside range .Alerts, write $." + field;
+      return "inside range .Alerts, write $." + field;
     }
     return Spelling.nearest(field, type.equals("Alert") ? ALERT_FIELDS : DATA_FIELDS)
-        .map(near -> "; write ." + near)
+        .map(near -> "write ." + near)
         .orElse("");
   }
 }

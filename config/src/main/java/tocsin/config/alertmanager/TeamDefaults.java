@@ -8,6 +8,7 @@ import tocsin.config.ResolvedWhenMuted;
 import tocsin.integration.Defaults;
 import tocsin.integration.IntegrationKind;
 import tocsin.notify.Notifier;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -51,8 +52,9 @@ record TeamDefaults(Defaults all, Defaults harmless) {
           .problems()
           .add(
               destination.get(),
-              "with this field, the credentials in the server's global section cannot"
-                  + " be used; remove it, or give the integration its own");
+              new Diagnostic(
+                  "with this field, the credentials in the server's global section cannot be used",
+                  "remove it, or give the integration its own"));
     }
     return kind.read(integration, harmless);
   }

@@ -35,7 +35,9 @@ final class TelemetryFields {
                 .problems()
                 .tolerate(
                     fields.node(),
-                    "disabled because of line " + problem.line() + ": " + problem.message()));
+                    problem
+                        .diagnostic()
+                        .after("disabled because of line " + problem.line() + ": ")));
     return Optional.empty();
   }
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import tocsin.config.FileUses;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -44,7 +45,7 @@ final class UntrustedFields {
               use.file(),
               use.line(),
               use.field(),
-              "files on the server cannot be used here; give the value inline"));
+              new Diagnostic("files on the server cannot be used here", "give the value inline")));
     }
     var _ = top.mapScalars(value -> checked(value, allowed, problems));
     for (YamlNode receiver : Fields.of(top, new Problems()).items("receivers")) {
@@ -56,7 +57,9 @@ final class UntrustedFields {
 
   private static Scalar checked(Scalar value, Allowed allowed, Problems problems) {
     if (value.text().equals("<secret>")) {
-      problems.add(value, "<secret> only stands for a hidden secret; enter the secret itself");
+      problems.add(
+          value,
+          new Diagnostic("<secret> only stands for a hidden secret", "enter the secret itself"));
     }
     if (!allowed.proxy()
         && value.path().endsWith(".proxy_from_environment")
@@ -64,8 +67,9 @@ final class UntrustedFields {
         && !value.text().equalsIgnoreCase("false")) {
       problems.add(
           value,
-          "the server's environment cannot be used here; set proxy_url, or ask for"
-              + " scopes.allow.proxy_from_environment");
+          new Diagnostic(
+              "the server's environment cannot be used here",
+              "set proxy_url, or ask for scopes.allow.proxy_from_environment"));
     }
     return value;
   }
@@ -75,12 +79,15 @@ final class UntrustedFields {
     boolean hasKey = sigv4.filter(own -> !own.text("access_key", "").isBlank()).isPresent();
     if (sigv4.filter(own -> !own.text("profile", "").isEmpty()).isPresent()) {
       problems.add(
-          sns, "the server's AWS credentials cannot be used by profile; remove sigv4.profile");
+          sns,
+          new Diagnostic(
+              "the server's AWS credentials cannot be used by profile", "remove sigv4.profile"));
     } else if (!hasKey && !allowed.awsRole()) {
       problems.add(
           sns,
-          "the server's AWS credentials cannot be used here; set sigv4.access_key and"
-              + " sigv4.secret_key, or ask for scopes.allow.aws_role");
+          new Diagnostic(
+              "the server's AWS credentials cannot be used here",
+              "set sigv4.access_key and sigv4.secret_key, or ask for scopes.allow.aws_role"));
     } else if (!hasKey
         && sigv4.filter(own -> own.has("session_name") || own.has("tags")).isPresent()) {
       // AWS policies can grant rights by either.

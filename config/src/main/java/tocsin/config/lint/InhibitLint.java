@@ -11,6 +11,7 @@ import tocsin.labels.Contradictions;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.metering.RequestMemory;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -29,7 +30,7 @@ public final class InhibitLint {
   /// @param nodes the place of each rule
   public static void check(List<InhibitRule> rules, List<YamlNode> nodes, Problems problems) {
     for (int i = 0; i < rules.size(); i++) {
-      Optional<String> mistake =
+      Optional<Diagnostic> mistake =
           i == 0 ? Optional.empty() : checkSplit(rules.get(i - 1), rules.get(i));
       boolean isFirstHalf =
           i + 1 < rules.size() && checkSplit(rules.get(i), rules.get(i + 1)).isPresent();
@@ -62,13 +63,15 @@ public final class InhibitLint {
             .collect(Collectors.joining(", "));
     problems.advise(
         last,
-        "the sources of this rule and of the %s at %s inhibit each other, so only the most severe and oldest of them is sent; to decide which, exclude it from the other rules' targets"
-            .formatted(rules.size() > 2 ? "rules" : "rule", others));
+        new Diagnostic(
+            "the sources of this rule and of the %s at %s inhibit each other, so only the most severe and oldest of them is sent"
+                .formatted(rules.size() > 2 ? "rules" : "rule", others),
+            "to decide which, exclude it from the other rules' targets"));
   }
 
   /// A dash before a key starts a new rule, and both halves are valid. A lone half is usual: one
   /// without a target mutes everything during maintenance, and one without a source hides an alert.
-  private static Optional<String> checkSplit(InhibitRule before, InhibitRule rule) {
+  private static Optional<Diagnostic> checkSplit(InhibitRule before, InhibitRule rule) {
     String consequence;
     if (rule.source().isEmpty()
         && rule.target().isEmpty()
@@ -85,7 +88,8 @@ public final class InhibitLint {
     } else {
       return Optional.empty();
     }
-    return Optional.of("this dash splits one rule in two, so " + consequence + "; remove the dash");
+    return Optional.of(
+        new Diagnostic("this dash splits one rule in two, so " + consequence, "remove the dash"));
   }
 
   private static boolean isOnlySource(InhibitRule rule) {
@@ -98,20 +102,23 @@ public final class InhibitLint {
         && !rule.target().contains(INFO_INHIBITOR);
   }
 
-  private static Optional<String> check(InhibitRule rule) {
+  private static Optional<Diagnostic> check(InhibitRule rule) {
     Selection source = Selection.of(rule.source());
     Selection target = Selection.of(rule.target());
     Optional<List<Matcher>> impossible = source.contradiction().or(target::contradiction);
     if (impossible.isPresent()) {
       return Optional.of(
-          "no alert matches %s, so the rule mutes nothing; for either of two values, write one matcher with =~\"a|b\""
-              .formatted(Contradictions.join(impossible.get())));
+          new Diagnostic(
+              "no alert matches %s, so the rule mutes nothing"
+                  .formatted(Contradictions.join(impossible.get())),
+              "for either of two values, write one matcher with =~\"a|b\""));
     }
     if (Set.copyOf(source.matchers()).equals(Set.copyOf(target.matchers()))) {
       return Optional.of(
-          "source and target select the same alerts, and such alerts never mute each"
-              + " other, so the rule mutes nothing; give the two sides different"
-              + " matchers");
+          new Diagnostic(
+              "source and target select the same alerts, and such alerts never mute each other, so"
+                  + " the rule mutes nothing",
+              "give the two sides different matchers"));
     }
     List<Matcher> ofBoth = source.and(target).matchers();
     for (String label : rule.equal()) {
@@ -119,16 +126,19 @@ public final class InhibitLint {
           ofBoth.stream().filter(matcher -> matcher.name().equals(label)).toList();
       if (Contradictions.find(ofLabel).isPresent()) {
         return Optional.of(
-            "source and target always differ in %s, so the rule mutes nothing; remove %s from equal"
-                .formatted(quote(label), quote(label)));
+            new Diagnostic(
+                "source and target always differ in %s, so the rule mutes nothing"
+                    .formatted(quote(label)),
+                "remove %s from equal".formatted(quote(label))));
       }
     }
     if (source.matchers().size() == 1
         && hasOnlySeverities(source, "warning", "info")
         && hasOnlySeverities(target, "critical")) {
       return Optional.of(
-          "less severe alerts will mute critical ones, since the source mutes the target;"
-              + " swap source and target");
+          new Diagnostic(
+              "less severe alerts will mute critical ones, since the source mutes the target",
+              "swap source and target"));
     }
     if (rule.equal().isEmpty()
         && source.matchers().size() == 1
@@ -136,8 +146,9 @@ public final class InhibitLint {
         && hasOnlySeverities(source, "critical")
         && hasOnlySeverities(target, "warning", "info")) {
       return Optional.of(
-          "without equal, one critical alert anywhere mutes all the less severe ones; add"
-              + " the labels that both must share, such as equal: [alertname, instance]");
+          new Diagnostic(
+              "without equal, one critical alert anywhere mutes all the less severe ones",
+              "add the labels that both must share, such as equal: [alertname, instance]"));
     }
     return Optional.empty();
   }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import tocsin.routing.RouteSpec;
 import tocsin.timeinterval.Range;
 import tocsin.timeinterval.TimeInterval;
+import tocsin.yaml.Diagnostic;
 
 /// Recognises time intervals that keep a route from ever notifying.
 ///
@@ -19,25 +20,30 @@ public record IntervalLint(Map<String, List<TimeInterval>> intervals, int year) 
   private static final int MINUTES_OF_A_DAY = 24 * 60;
 
   /// The mistake in a route's intervals, with its consequence and correction.
-  Optional<String> check(RouteSpec route) {
+  Optional<Diagnostic> check(RouteSpec route) {
     List<String> active = route.activeTimeIntervals();
     if (!active.isEmpty() && route.muteTimeIntervals().containsAll(active)) {
       return Optional.of(
-          "the route is muted whenever it is active, so it never notifies; list an"
-              + " interval in only one of mute_time_intervals and active_time_intervals");
+          new Diagnostic(
+              "the route is muted whenever it is active, so it never notifies",
+              "list an interval in only one of mute_time_intervals and active_time_intervals"));
     }
     if (!active.isEmpty()
         && active.stream().flatMap(name -> periods(name).stream()).allMatch(this::isOver)) {
       return Optional.of(
-          "its active_time_intervals have no period in this year or later, so the route"
-              + " never notifies; correct their periods or years");
+          new Diagnostic(
+              "its active_time_intervals have no period in this year or later, so the route never"
+                  + " notifies",
+              "correct their periods or years"));
     }
     return route.muteTimeIntervals().stream()
         .filter(name -> overlapsToWholeDay(periods(name)))
         .findFirst()
         .map(name ->
-            "the times of %s overlap and cover the whole day, so the route is always muted; for a night, write 22:00 to 24:00 and 00:00 to 06:00"
-                .formatted(quote(name)));
+            new Diagnostic(
+                "the times of %s overlap and cover the whole day, so the route is always muted"
+                    .formatted(quote(name)),
+                "for a night, write 22:00 to 24:00 and 00:00 to 06:00"));
   }
 
   private List<TimeInterval> periods(String name) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.text.Spelling;
+import tocsin.yaml.Diagnostic;
 
 /// Recognises matchers and label names that are valid, but cannot mean what was written.
 public final class MatcherLint {
@@ -44,7 +45,7 @@ public final class MatcherLint {
   /// The mistake in a matcher, with its consequence and correction.
   ///
   /// @param value as it was written, without the anchors that `match_re` adds
-  public static Optional<String> check(MatchType type, String name, String value) {
+  public static Optional<Diagnostic> check(MatchType type, String name, String value) {
     if (value.length() > MAX_LENGTH) {
       return Optional.empty();
     }
@@ -61,7 +62,7 @@ public final class MatcherLint {
   /// The mistake in an entry of `group_by` or `equal`.
   ///
   /// @param consequence of a label that no alert has
-  public static Optional<String> checkListedName(String name, String consequence) {
+  public static Optional<Diagnostic> checkListedName(String name, String consequence) {
     String correction;
     if (name.matches("\\*|all\\.\\.\\.|\\.\\.|\\.{4,}|\u2026")) {
       correction = "for all labels, group_by takes '...'";
@@ -73,14 +74,18 @@ public final class MatcherLint {
       return Optional.empty();
     }
     return Optional.of(
-        "no alert has a label named %s, so %s; %s".formatted(quote(name), consequence, correction));
+        new Diagnostic(
+            "no alert has a label named %s, so %s".formatted(quote(name), consequence),
+            correction));
   }
 
-  private static Optional<String> checkName(String name) {
+  private static Optional<Diagnostic> checkName(String name) {
     return intendedName(name)
         .map(intended ->
-            "alerts have no label %s unless a rule adds it, so the matcher sees an empty value; write %s"
-                .formatted(quote(name), intended));
+            new Diagnostic(
+                "alerts have no label %s unless a rule adds it, so the matcher sees an empty value"
+                    .formatted(quote(name)),
+                "write %s".formatted(intended)));
   }
 
   /// The standard label that a name is a slip for. Capitals, as in `Severity`, are left alone:
@@ -111,39 +116,47 @@ public final class MatcherLint {
   }
 
   /// Mistakes that are the same for literals and regular expressions.
-  private static Optional<String> checkText(String value) {
+  private static Optional<Diagnostic> checkText(String value) {
     if (QUOTED.matcher(value).matches()) {
       String bare = quote(value.substring(1, value.length() - 1));
       return Optional.of(
-          "the quotes are part of the value %s, so no label will have it; write %s"
-              .formatted(quote(value), bare));
+          new Diagnostic(
+              "the quotes are part of the value %s, so no label will have it"
+                  .formatted(quote(value)),
+              "write %s".formatted(bare)));
     }
     if (value.contains("{{")) {
       return mistake(
-          "matchers are not templates, so %s stays as text that no label will have; write"
-              + " the value itself",
+          new Diagnostic(
+              "matchers are not templates, so %s stays as text that no label will have",
+              "write the value itself"),
           value);
     }
     if (SECOND_MATCHER.matcher(value).matches()) {
       return mistake(
-          "all of %s is one value, so no label will have it; write each matcher as an"
-              + " item of its own, and either of two values as =~\"a|b\"",
+          new Diagnostic(
+              "all of %s is one value, so no label will have it",
+              "write each matcher as an item of its own, and either of two values as =~\"a|b\""),
           value);
     }
     if (STRAY_OPERATOR.matcher(value).matches()) {
       return mistake(
-          "the operator is part of the value %s, so no label will have it; the operators"
-              + " are =, !=, =~ and !~, in matchers",
+          new Diagnostic(
+              "the operator is part of the value %s, so no label will have it",
+              "the operators are =, !=, =~ and !~, in matchers"),
           value);
     }
     if (!value.isBlank() && !value.equals(value.strip())) {
       return mistake(
-          "the space is part of the value %s, so no label will have it; remove the space", value);
+          new Diagnostic(
+              "the space is part of the value %s, so no label will have it", "remove the space"),
+          value);
     }
     return Optional.empty();
   }
 
-  private static Optional<String> checkLiteral(String name, String regexOperator, String value) {
+  private static Optional<Diagnostic> checkLiteral(
+      String name, String regexOperator, String value) {
     boolean isOneWord = name.equals(Labels.ALERT_NAME) || name.equals(SEVERITY);
     String regex;
     if (ALTERNATIVES.matcher(value).matches()) {
@@ -156,8 +169,9 @@ public final class MatcherLint {
       return name.equals(SEVERITY) ? checkSeverity(value) : Optional.empty();
     }
     return Optional.of(
-        "%s is compared as plain text, which no label will have; write %s%s%s in matchers"
-            .formatted(quote(value), name, regexOperator, quote(regex)));
+        new Diagnostic(
+            "%s is compared as plain text, which no label will have".formatted(quote(value)),
+            "write %s%s%s in matchers".formatted(name, regexOperator, quote(regex))));
   }
 
   /// Certificates and ingresses have hosts such as `*.example.com`, and routers paths such as
@@ -166,16 +180,18 @@ public final class MatcherLint {
     return value.startsWith("*.") || (value.contains("/") && !value.contains(".*"));
   }
 
-  private static Optional<String> checkSeverity(String value) {
+  private static Optional<Diagnostic> checkSeverity(String value) {
     return Stream.of("critical", "warning")
         .filter(word -> value.matches("[a-z]+") && !value.equals(word) && isSlip(value, word))
         .findFirst()
         .map(word ->
-            "%s seems misspelt, so alerts with the severity %s will not match; write %s"
-                .formatted(quote(value), word, word));
+            new Diagnostic(
+                "%s seems misspelt, so alerts with the severity %s will not match"
+                    .formatted(quote(value), word),
+                "write %s".formatted(word)));
   }
 
-  private static Optional<String> checkRegex(String value) {
+  private static Optional<Diagnostic> checkRegex(String value) {
     String correction;
     String meaning;
     if (GLOB_IN_REGEX.matcher(value).matches()) {
@@ -200,11 +216,13 @@ public final class MatcherLint {
       return Optional.empty();
     }
     return Optional.of(
-        "in the regular expression %s, %s, so the intended values will not match; write %s"
-            .formatted(quote(value), meaning, quote(correction)));
+        new Diagnostic(
+            "in the regular expression %s, %s, so the intended values will not match"
+                .formatted(quote(value), meaning),
+            "write %s".formatted(quote(correction))));
   }
 
-  private static Optional<String> mistake(String message, String value) {
-    return Optional.of(message.replace("%s", quote(value)));
+  private static Optional<Diagnostic> mistake(Diagnostic template, String value) {
+    return Optional.of(template.rewritten(text -> text.replace("%s", quote(value))));
   }
 }

@@ -11,6 +11,7 @@ import tocsin.labels.Contradictions;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.metering.RequestMemory;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -82,9 +83,10 @@ public final class RouteLint {
           && route.spec().receiver().isPresent()) {
         problems.advise(
             route.at(),
-            "this dash seems to split one route in two, so the receiver gets all alerts"
-                + " except those that the matchers above select; remove the dash, or"
-                + " name a receiver above");
+            new Diagnostic(
+                "this dash seems to split one route in two, so the receiver gets all alerts except"
+                    + " those that the matchers above select",
+                "remove the dash, or name a receiver above"));
       }
     }
   }
@@ -94,8 +96,10 @@ public final class RouteLint {
     if (ofItsOwn.isPresent()) {
       problems.advise(
           route.at(),
-          "unreachable: an alert must satisfy all matchers, and none matches %s, so %s; for either of two values, write one matcher with =~\"a|b\""
-              .formatted(Contradictions.join(ofItsOwn.get()), consequence(route)));
+          new Diagnostic(
+              "unreachable: an alert must satisfy all matchers, and none matches %s, so %s"
+                  .formatted(Contradictions.join(ofItsOwn.get()), consequence(route)),
+              "for either of two values, write one matcher with =~\"a|b\""));
       return false;
     }
     Optional<List<Matcher>> withParent = ofParent.and(own).contradiction();
@@ -109,8 +113,10 @@ public final class RouteLint {
             .toList();
     problems.advise(
         route.at(),
-        "unreachable: an alert must also match the parent routes, and none matches %s, so %s; indent the route less, or change a matcher"
-            .formatted(Contradictions.join(written), consequence(route)));
+        new Diagnostic(
+            "unreachable: an alert must also match the parent routes, and none matches %s, so %s"
+                .formatted(Contradictions.join(written), consequence(route)),
+            "indent the route less, or change a matcher"));
     return false;
   }
 
@@ -132,9 +138,10 @@ public final class RouteLint {
     if (takers.stream().anyMatch(RouteLint::hasIntervals)) {
       cause += ", whatever the time intervals say";
     }
-    String message =
-        "unreachable: %s, so %s; move this route up, or set continue: true on the earlier one"
-            .formatted(cause, consequence(route));
+    var message =
+        new Diagnostic(
+            "unreachable: %s, so %s".formatted(cause, consequence(route)),
+            "move this route up, or set continue: true on the earlier one");
     // This one case has been a warning since files could be included.
     if (isCatchAll && !first.at().file().equals(route.at().file())) {
       problems.warn(route.at(), message);
@@ -161,8 +168,10 @@ public final class RouteLint {
     if (!isRepeatedBelow && !coverage.find(alerts, children).isEmpty()) {
       problems.advise(
           route.at(),
-          "the time intervals mute nothing: the child routes take all alerts, and do not"
-              + " inherit intervals; repeat them in each child route");
+          new Diagnostic(
+              "the time intervals mute nothing: the child routes take all alerts, and do not"
+                  + " inherit intervals",
+              "repeat them in each child route"));
     }
   }
 

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -23,13 +24,15 @@ public final class SpellingLint {
       if (is(each, "end_time", "23:59") && fromMidnight.contains(interval(each))) {
         problems.advise(
             each,
-            "the interval leaves out the last minute of the day, because its end is exclusive;"
-                + " write 24:00");
+            new Diagnostic(
+                "the interval leaves out the last minute of the day, because its end is exclusive",
+                "write 24:00"));
       } else if (each.isNull() && each.path().matches("receivers.*_configs\\[\\d+]\\.channel")) {
         problems.advise(
             each,
-            "the channel is empty, because # starts a comment; put its name in quotes, or remove"
-                + " the key");
+            new Diagnostic(
+                "the channel is empty, because # starts a comment",
+                "put its name in quotes, or remove the key"));
       }
     }
   }

@@ -162,7 +162,7 @@ public final class RuleVariables {
       }
     }
     differing.forEach(reference ->
-        problems.warn(new Problems.Problem(file, 0, "", reference + LabelVariables.DIFFERS)));
+        problems.warn(new Problems.Problem(file, 0, "", LabelVariables.differs(reference))));
     return kept;
   }
 

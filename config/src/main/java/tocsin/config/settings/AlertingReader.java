@@ -20,6 +20,7 @@ import tocsin.labels.Labels;
 import tocsin.net.WebUrl;
 import tocsin.relabel.RelabelReader;
 import tocsin.relabel.RelabelRule;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -87,7 +88,9 @@ final class AlertingReader {
                 && groups.stream().allMatch(group -> group.targets().isEmpty()))) {
       fields
           .problems()
-          .warn(fields.node(), "has no targets, so it gets no alerts; add static_configs");
+          .warn(
+              fields.node(),
+              new Diagnostic("has no targets, so it gets no alerts", "add static_configs"));
     }
     fields.done("alertmanagers");
     return set;

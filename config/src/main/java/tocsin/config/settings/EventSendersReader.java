@@ -11,6 +11,7 @@ import tocsin.events.EventSender;
 import tocsin.http.HttpConfigReader;
 import tocsin.labels.Labels;
 import tocsin.oncall.Token;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// Reads `event_senders`.
@@ -38,7 +39,9 @@ final class EventSendersReader {
     Optional<Token> key = SecretToken.read(http, fields, "routing_key");
     if (key.isEmpty()) {
       fields.problem(
-          "routing_key", "is required, or routing_key_file; create one with: openssl rand -hex 16");
+          "routing_key",
+          new Diagnostic(
+              "is required, or routing_key_file", "create one with: openssl rand -hex 16"));
     }
     earlier.stream()
         .filter(other -> key.equals(Optional.of(other.key())))

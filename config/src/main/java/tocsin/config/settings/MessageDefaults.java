@@ -9,6 +9,7 @@ import java.util.function.UnaryOperator;
 import tocsin.config.ResolvedWhenMuted;
 import tocsin.labels.Quoting;
 import tocsin.layout.Layout;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -91,9 +92,9 @@ record MessageDefaults(Map<String, YamlNode> global, Map<String, Fields> receive
     if (own.has(Layout.KEY) && Collections.disjoint(receiver.entries().keySet(), withLayout)) {
       own.problem(
           Layout.KEY,
-          "has no effect, since the receiver has no "
-              + String.join(" or ", withLayout)
-              + (hasAnyLayout(receiver) ? "; use " + Layout.EVERYWHERE : ""));
+          new Diagnostic(
+              "has no effect, since the receiver has no " + String.join(" or ", withLayout),
+              hasAnyLayout(receiver) ? "use " + Layout.EVERYWHERE : ""));
     }
     Mapping changed = receiver;
     for (String key : receiver.entries().keySet()) {

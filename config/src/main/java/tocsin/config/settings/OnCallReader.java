@@ -38,6 +38,7 @@ import tocsin.oncall.Step;
 import tocsin.oncall.StepFilter;
 import tocsin.oncall.TeamPolicy;
 import tocsin.timeinterval.TimeInterval;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -343,7 +344,8 @@ public final class OnCallReader {
         .filter(name -> !people.containsKey(name))
         .forEach(name ->
             fields.problem(
-                "people", "undefined person \"" + name + "\"; add them to on_call.people"));
+                "people",
+                new Diagnostic("undefined person \"" + name + "\"", "add them to on_call.people")));
     Optional<LocalDateTime> start = fields.parsed("start", OnCallReader::localTime);
     Optional<LocalDateTime> end = fields.parsed("end", OnCallReader::localTime);
     Optional<Duration> length = interval(fields, "length");
@@ -431,7 +433,9 @@ public final class OnCallReader {
     Optional<Boolean> next = step.bool("next");
     long targets = Stream.of(receiver, person, schedule).filter(name -> !name.isEmpty()).count();
     if (targets == 0) {
-      step.problem("receiver", "receiver is missing in escalations; set it, person or schedule");
+      step.problem(
+          "receiver",
+          new Diagnostic("receiver is missing in escalations", "set it, person or schedule"));
     } else if (targets > 1) {
       step.problem(
           schedule.isEmpty() ? "person" : "schedule",
@@ -441,7 +445,9 @@ public final class OnCallReader {
     } else if (!schedule.isEmpty() && !scheduleNames.contains(schedule)) {
       step.problem("schedule", "undefined schedule \"" + schedule + "\" used in escalations");
     } else if (!person.isEmpty() && !people.containsKey(person)) {
-      step.problem("person", "undefined person \"" + person + "\"; add them to on_call.people");
+      step.problem(
+          "person",
+          new Diagnostic("undefined person \"" + person + "\"", "add them to on_call.people"));
     }
     if (!schedule.isEmpty()) {
       return new Step.ToSchedule(prefix + schedule, next.orElse(false));
@@ -453,7 +459,7 @@ public final class OnCallReader {
   private String receiver(Fields fields, String key) {
     String name = fields.text(key, "");
     if (name.isEmpty()) {
-      fields.problem(key, key + " is missing; expected the name of a receiver");
+      fields.problem(key, new Diagnostic(key + " is missing", "expected the name of a receiver"));
     } else {
       receivers.add(new Use(fields, key, name));
     }

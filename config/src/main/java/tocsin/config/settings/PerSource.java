@@ -11,6 +11,7 @@ import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleGroupSpec;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -65,7 +66,8 @@ public record PerSource(
     List<Labels> expected = sources(fields, "expect", labels);
     List<Labels> only = sources(fields, "only", labels);
     if (fields.has("only") && only.isEmpty()) {
-      fields.problem("only", "expected at least one source; remove the key to allow all");
+      fields.problem(
+          "only", new Diagnostic("expected at least one source", "remove the key to allow all"));
     }
     List<Matcher> matchers = matchers(fields, labels);
     long max = fields.integer("max_sources").orElse(DEFAULT_MAX);
@@ -89,9 +91,9 @@ public record PerSource(
         .forEach(source ->
             fields.problem(
                 "expect",
-                source
-                    + " is excluded by only or matchers; to retire it, remove"
-                    + " it from expect too"));
+                new Diagnostic(
+                    source + " is excluded by only or matchers",
+                    "to retire it, remove it from expect too")));
     return entry;
   }
 

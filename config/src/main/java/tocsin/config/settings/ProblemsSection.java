@@ -10,6 +10,7 @@ import tocsin.labels.Quoting;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.ProblemKind;
 import tocsin.problem.ProblemSettings;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// The section `problems` of `tocsin.yml`.
@@ -29,7 +30,8 @@ record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> names) {
     Map<String, String> labels = fields.textMap("labels");
     for (String name : labels.keySet()) {
       if (RESERVED.contains(name)) {
-        fields.problem("labels", "Tocsin sets the label " + name + " itself; remove it");
+        fields.problem(
+            "labels", new Diagnostic("Tocsin sets the label " + name + " itself", "remove it"));
       } else if (!LabelNames.isUtf8(name)) {
         fields.problem("labels", Quoting.quote(name) + " is not a valid label name");
       }
@@ -54,10 +56,12 @@ record ProblemsSection(ProblemSettings settings, Consumer<Set<String>> names) {
                 "disable",
                 "expected one of " + String.join(", ", known) + ", found " + Quoting.quote(name)));
     if (settings.lastResort().isPresent() && !settings.alerts()) {
-      fields.problem("last_resort", "gets nothing with alerts: false; remove one of them");
+      fields.problem(
+          "last_resort", new Diagnostic("gets nothing with alerts: false", "remove one of them"));
     }
     if (fields.has("labels") && !settings.alerts()) {
-      fields.problem("labels", "have no effect with alerts: false; remove one of them");
+      fields.problem(
+          "labels", new Diagnostic("have no effect with alerts: false", "remove one of them"));
     }
     if (settings.stopWatchdog() && settings.lastResort().isEmpty()) {
       fields.problem(

@@ -6,6 +6,7 @@ import java.util.List;
 import tocsin.labels.Scope;
 import tocsin.quota.Limit;
 import tocsin.quota.Limits;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// Reads `scopes`.
@@ -66,7 +67,8 @@ record ScopesReader(Path folder) {
                 .integer(limit.key())
                 .ifPresent(maximum -> {
                   if (maximum < 0) {
-                    fields.problem(limit.key(), "must not be negative; 0 means no limit");
+                    fields.problem(
+                        limit.key(), new Diagnostic("must not be negative", "0 means no limit"));
                   }
                   maximums.put(limit, maximum);
                 });

@@ -14,6 +14,7 @@ import tocsin.config.settings.ShadowRules.Server;
 import tocsin.http.HttpConfigReader;
 import tocsin.http.HttpSettings;
 import tocsin.net.WebUrl;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 
 /// Reads `shadow_rules`.
@@ -58,7 +59,8 @@ final class ShadowRulesReader {
           .problems()
           .warn(
               fields.node(),
-              "groups is empty, so no rule is in shadow mode; remove the key to" + " select all");
+              new Diagnostic(
+                  "groups is empty, so no rule is in shadow mode", "remove the key to select all"));
     }
     fields.done("shadow_rules");
     return section;

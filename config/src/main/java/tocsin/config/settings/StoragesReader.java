@@ -23,6 +23,7 @@ import tocsin.http.RequestSigner;
 import tocsin.net.WebUrl;
 import tocsin.rules.QueryLanguage;
 import tocsin.sns.SigV4;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.YamlNode;
 
@@ -112,7 +113,8 @@ final class StoragesReader {
     Optional<Write> write = fields.fields("write").map(this::write);
     boolean multiTenant = fields.bool("multi_tenant").orElse(false);
     if (multiTenant && sources.stream().anyMatch(Source.Folder.class::isInstance)) {
-      fields.problem("multi_tenant", "a folder has no tenants; use it with query or read");
+      fields.problem(
+          "multi_tenant", new Diagnostic("a folder has no tenants", "use it with query or read"));
     }
     if (multiTenant
         && sources.stream()

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import tocsin.yaml.Diagnostic;
 
 /// The environment variables that one load of a server's files has found in labels, and those that
 /// it must leave as text because they differ between members. A variable is named by its reference:
@@ -13,10 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// The readers of both use the instance of their thread. A command has none, and expands every
 /// variable. Not thread-safe.
 public final class LabelVariables {
-  /// Follows the reference in the warning about a variable that is not expanded.
-  public static final String DIFFERS =
-      " is not expanded in labels, because it differs between members; remove the label, or"
-          + " give all members the same value";
 
   private static final ScopedValue<LabelVariables> CURRENT = ScopedValue.newInstance();
 
@@ -29,6 +26,13 @@ public final class LabelVariables {
   /// @param differing the references that stay as text
   public LabelVariables(Set<String> differing) {
     this.differing = Set.copyOf(differing);
+  }
+
+  /// The warning about a variable that is not expanded.
+  public static Diagnostic differs(String reference) {
+    return new Diagnostic(
+        reference + " is not expanded in labels, because it differs between members",
+        "remove the label, or give all members the same value");
   }
 
   /// Runs a load with these variables.

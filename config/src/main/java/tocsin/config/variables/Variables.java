@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
 
@@ -12,13 +13,13 @@ import tocsin.yaml.YamlNode;
 public final class Variables {
   /// The advice for a file that has no variables.
   public static final String USE_A_FILE =
-      "write its value, or put a secret in a file and name that in the key that ends in" + " _file";
+      "write its value, or put a secret in a file and name that in the key that ends in _file";
 
-  private static final String NOT_EXPANDED = "the variable is not expanded, and stays as text; ";
+  private static final String NOT_EXPANDED = "the variable is not expanded, and stays as text";
 
   /// The message for a token or session secret that is a [placeholder][#isPlaceholder].
-  public static final String ADMITS_NOBODY =
-      "the variable is not expanded, so this secret admits nobody; " + USE_A_FILE;
+  public static final Diagnostic ADMITS_NOBODY =
+      new Diagnostic("the variable is not expanded, so this secret admits nobody", USE_A_FILE);
 
   /// The keys whose values admit whoever knows them.
   private static final Pattern ADMITTING_KEY =
@@ -50,7 +51,7 @@ public final class Variables {
         "",
         value -> {
           boolean admits = ADMITTING_KEY.matcher(value.path()).matches();
-          problems.warn(value, admits ? ADMITS_NOBODY : NOT_EXPANDED + advice);
+          problems.warn(value, admits ? ADMITS_NOBODY : new Diagnostic(NOT_EXPANDED, advice));
         });
   }
 
@@ -74,7 +75,9 @@ public final class Variables {
     YamlNode withoutExpanded =
         node.mapScalars(value -> value.withText(value.text().replaceAll("\\$+\\{", "{")));
     find(
-        withoutExpanded, "", value -> problems.advise(value, NOT_EXPANDED + "write it as ${NAME}"));
+        withoutExpanded,
+        "",
+        value -> problems.advise(value, new Diagnostic(NOT_EXPANDED, "write it as ${NAME}")));
   }
 
   /// @param regex that of the same relabeling step, whose named groups look like variables
@@ -122,7 +125,7 @@ public final class Variables {
   }
 
   private static String value(
-      MatchResult reference, Map<String, String> environment, Consumer<String> warnings) {
+      MatchResult reference, Map<String, String> environment, Consumer<Diagnostic> warnings) {
     String name =
         reference.group(4) != null ? reference.group(4) : reference.group(2) + reference.group(3);
     String value = environment.get(name);
@@ -131,19 +134,20 @@ public final class Variables {
     }
     String variable = "${" + name + "}";
     if (LabelVariables.staysText(variable, value == null ? null : withoutFileMarks(value))) {
-      warnings.accept(reference.group() + LabelVariables.DIFFERS);
+      warnings.accept(LabelVariables.differs(reference.group()));
       return reference.group();
     }
     if (value == null) {
       warnings.accept(
-          reference.group() + " stays as text, because no environment variable has that name");
+          Diagnostic.of(
+              reference.group() + " stays as text, because no environment variable has that name"));
       return reference.group();
     }
     if (LabelVariables.usuallyDiffers(variable)) {
       warnings.accept(
-          reference.group()
-              + " usually differs between members, and then stays as text; remove the"
-              + " label");
+          new Diagnostic(
+              reference.group() + " usually differs between members, and then stays as text",
+              "remove the label"));
     }
     return withoutFileMarks(value);
   }

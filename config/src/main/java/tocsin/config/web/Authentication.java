@@ -44,7 +44,7 @@ public record Authentication(
   public static String revealStrong(Secret secret) throws IOException {
     String text = revealLong(secret);
     if (Variables.isPlaceholder(text)) {
-      throw new IOException(Variables.ADMITS_NOBODY);
+      throw new IOException(Variables.ADMITS_NOBODY.text());
     }
     return text;
   }

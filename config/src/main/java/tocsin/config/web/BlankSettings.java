@@ -3,6 +3,7 @@ package tocsin.config.web;
 import java.util.List;
 import java.util.Optional;
 import tocsin.config.web.Widenings.Widening;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
@@ -41,7 +42,11 @@ record BlankSettings(String file, Optional<YamlNode> top, Problems problems) {
   void checkReload(WebConfig previous, WebConfig next) {
     if (isBlankFile() && !previous.equals(WebConfig.OPEN)) {
       problems.add(
-          new Problem(file, 0, "", "the file is empty; write {} to turn authentication off"));
+          new Problem(
+              file,
+              0,
+              "",
+              new Diagnostic("the file is empty", "write {} to turn authentication off")));
       return;
     }
     for (Widening widening : Widenings.between(previous, next)) {
@@ -60,16 +65,18 @@ record BlankSettings(String file, Optional<YamlNode> top, Problems problems) {
               file,
               0,
               "",
-              "no way to log in is left; to turn authentication off, write {} or"
-                  + " restart without a last valid copy"));
+              new Diagnostic(
+                  "no way to log in is left",
+                  "to turn authentication off, write {} or restart without a last valid copy")));
     } else {
       problems.add(
           new Problem(
               file,
               find(setting).map(YamlNode::line).orElse(0),
               setting,
-              "is empty or missing, which would widen access (%s); give it a value, or restart without a last valid copy"
-                  .formatted(widening.effect())));
+              new Diagnostic(
+                  "is empty or missing, which would widen access (%s)".formatted(widening.effect()),
+                  "give it a value, or restart without a last valid copy")));
     }
   }
 

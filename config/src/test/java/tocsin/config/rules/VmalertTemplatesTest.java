@@ -51,7 +51,9 @@ class VmalertTemplatesTest {
             RuleTemplates::new);
     var alerts = new ArrayList<Alert>();
     Instant end = START.plusSeconds(600);
-    new RuleReplay(new VirtualLoop(START), dependencies, end, alerts::addAll).advanceTo(end);
+    new RuleReplay(
+            new VirtualLoop(START), dependencies, _ -> dependencies.history(), end, alerts::addAll)
+        .advanceTo(end);
     return alerts;
   }
 

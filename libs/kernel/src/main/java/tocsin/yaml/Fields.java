@@ -206,12 +206,16 @@ public final class Fields {
 
   /// Adds a problem at a key's value, or at the mapping when the key is absent.
   public void problem(String key, String message) {
+    problem(key, Diagnostic.of(message));
+  }
+
+  public void problem(String key, Diagnostic diagnostic) {
     YamlNode at = mapping.find(key).orElse(mapping);
     problems.add(
         at,
         at.isNull() && Quotable.isJoined(key)
-            ? message.replace(key, Quotable.key(key, false))
-            : message);
+            ? diagnostic.rewritten(text -> text.replace(key, Quotable.key(key, false)))
+            : diagnostic);
   }
 
   /// Accepts a key that has no effect, and warns if it is set to anything but `false`.
@@ -264,12 +268,13 @@ public final class Fields {
                     key.startsWith(name + ":")
                         || key.startsWith(name + "=")
                         || key.startsWith(name + " "))
-            ? "; write a colon and a space between a key and its value"
-            : Spelling.nearest(key, known)
-                .map(near -> "; did you mean \"" + near + "\"?")
-                .orElse("");
+            ? "write a colon and a space between a key and its value"
+            : Spelling.nearest(key, known).map(near -> "did you mean \"" + near + "\"?").orElse("");
     return new Problems.Problem(
-        value.file(), entry.line(), path, "unknown field \"" + shown + "\" in " + what + hint);
+        value.file(),
+        entry.line(),
+        path,
+        new Diagnostic("unknown field \"" + shown + "\" in " + what, hint));
   }
 
   /// Makes [#done] name the successor of a key that no longer exists.

@@ -35,42 +35,68 @@ public final class Problems {
   /// @param file the file as the user named it; empty if the problem is in no one file
   /// @param line the line from 1 on; 0 when it concerns the file as a whole
   /// @param field the dotted path of the field, empty for none: `route.routes[0].group_wait`
-  /// @param message what is wrong and what was expected
-  public record Problem(String file, int line, String field, String message) {
-    /// Hides the password of any URL that the message quotes.
+  public record Problem(String file, int line, String field, Diagnostic diagnostic) {
+    /// Hides the password of any URL that the diagnostic quotes.
     public Problem {
-      message = Quotable.withoutUrlPasswords(message);
+      diagnostic = diagnostic.rewritten(Quotable::withoutUrlPasswords);
+    }
+
+    /// A problem without a known correction.
+    public Problem(String file, int line, String field, String message) {
+      this(file, line, field, Diagnostic.of(message));
     }
 
     /// A problem that is in no one file, or whose message names its place.
     public static Problem of(String message) {
-      return new Problem("", 0, "", message);
+      return of(Diagnostic.of(message));
+    }
+
+    public static Problem of(Diagnostic diagnostic) {
+      return new Problem("", 0, "", diagnostic);
     }
 
     /// A problem at a node.
     public static Problem at(YamlNode node, String message) {
-      return new Problem(node.file(), node.line(), node.path(), message);
+      return at(node, Diagnostic.of(message));
+    }
+
+    public static Problem at(YamlNode node, Diagnostic diagnostic) {
+      return new Problem(node.file(), node.line(), node.path(), diagnostic);
     }
 
     /// The same problem with a rewritten message.
     public Problem rewritten(UnaryOperator<String> rewrite) {
-      return new Problem(file, line, field, rewrite.apply(message));
+      return new Problem(file, line, field, diagnostic.rewritten(rewrite));
+    }
+
+    /// What is wrong, with its correction.
+    public String message() {
+      return diagnostic.text();
+    }
+
+    /// The file and the line, as far as they are known.
+    public String place() {
+      return file + (line > 0 ? ":" + line : "");
     }
 
     /// The field and the message.
     public String text() {
-      return field.isEmpty() ? message : field + ": " + message;
+      return field.isEmpty() ? message() : field + ": " + message();
     }
 
     @Override
     public String toString() {
-      return file.isEmpty() ? text() : file + (line > 0 ? ":" + line : "") + ": " + text();
+      return file.isEmpty() ? text() : place() + ": " + text();
     }
   }
 
   /// Adds a problem at a node.
   public void add(YamlNode at, String message) {
     problems.add(Problem.at(at, message));
+  }
+
+  public void add(YamlNode at, Diagnostic diagnostic) {
+    problems.add(Problem.at(at, diagnostic));
   }
 
   /// Adds a problem.
@@ -110,10 +136,14 @@ public final class Problems {
     warn(Problem.at(at, message));
   }
 
+  public void warn(YamlNode at, Diagnostic diagnostic) {
+    warn(Problem.at(at, diagnostic));
+  }
+
   /// Adds a warning about something that earlier releases accepted in silence. It is not among the
   /// [#warnings], so that a strict check still passes.
-  public void advise(YamlNode at, String message) {
-    advisories.add(Problem.at(at, message));
+  public void advise(YamlNode at, Diagnostic diagnostic) {
+    advisories.add(Problem.at(at, diagnostic));
   }
 
   /// The warnings added by [#advise], sorted by file and line.
@@ -126,8 +156,8 @@ public final class Problems {
 
   /// Adds a mistake that upstream rejects but release 0.1.0 accepted. It fails a configuration
   /// check, and is only a warning to the server.
-  public void tolerate(YamlNode at, String message) {
-    var problem = Problem.at(at, message);
+  public void tolerate(YamlNode at, Diagnostic diagnostic) {
+    var problem = Problem.at(at, diagnostic);
     tolerated.add(problem);
     warnings.add(problem);
   }

@@ -129,7 +129,7 @@ public final class YamlReader {
   }
 
   private void warnOfOthers(Composer composer) {
-    String warning = "more than one document; only the first is used";
+    var warning = new Diagnostic("more than one document", "only the first is used");
     try {
       while (composer.hasNext()) {
         Node next = composer.next();
@@ -204,7 +204,8 @@ public final class YamlReader {
                 file,
                 keyLine,
                 path,
-                "a key must be a single value; a text that begins with {{ needs" + " quotes"));
+                new Diagnostic(
+                    "a key must be a single value", "a text that begins with {{ needs quotes")));
         continue;
       }
       String name = escapes.value(key);

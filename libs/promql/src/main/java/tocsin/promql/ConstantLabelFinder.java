@@ -68,10 +68,9 @@ public final class ConstantLabelFinder {
 
   /// What the configuration says.
   ///
-  /// @param enabled false while a member would give other results for the same rules
   /// @param external the labels of `external_labels`. If there are any, alerts get no others
   /// @param recorded for each metric that rules write, the expressions of its recording rules
-  public record Settings(boolean enabled, Labels external, Map<String, List<String>> recorded) {}
+  public record Settings(Labels external, Map<String, List<String>> recorded) {}
 
   /// @param source lacks the members' own `up`. Its selectors are never closed
   public ConstantLabelFinder(SeriesSource source, Supplier<Settings> settings) {

@@ -2,6 +2,7 @@ package tocsin.gotemplate;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import tocsin.gotemplate.parse.Node;
 import tocsin.gotemplate.parse.Node.Command;
@@ -126,11 +127,13 @@ final class Evaluator {
       return Collections.entry(dict, name);
     }
     int index = value instanceof Value.Struct struct ? struct.struct().fields().indexOf(name) : -1;
+    if (value instanceof Value.Nothing) {
+      throw run.failure("nil pointer evaluating " + holder.type() + "." + name);
+    }
     if (index < 0) {
-      throw run.failure(
-          value instanceof Value.Nothing
-              ? "nil pointer evaluating " + holder.type() + "." + name
-              : "can't evaluate field " + name + " in type " + holder.type());
+      throw new TemplateException(
+          run.failure("can't evaluate field " + name + " in type " + holder.type()).getMessage(),
+          Optional.of(new TemplateException.MissingField(name, holder.type().toString())));
     }
     if (called) {
       throw run.failure(name + " has arguments but cannot be invoked as function");

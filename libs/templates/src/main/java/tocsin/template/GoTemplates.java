@@ -165,7 +165,7 @@ public final class GoTemplates implements Templates {
                       "routeLabels", routeLabel, "onCall", AlertFunctions.onCall(data.onCall())));
       return Bytes.wellFormed(set.execute("", data.value(), bound, limits));
     } catch (tocsin.gotemplate.TemplateException e) {
-      throw new TemplateException(e.getMessage());
+      throw new TemplateException(e);
     }
   }
 }

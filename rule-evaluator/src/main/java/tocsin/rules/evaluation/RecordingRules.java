@@ -40,8 +40,7 @@ final class RecordingRules {
     }
     int limit = group.spec().limit();
     if (limit > 0 && samples.size() > limit) {
-      throw new EvaluationException(
-          "exceeded limit of " + limit + " with " + samples.size() + " series");
+      throw EvaluationException.overLimit(limit, samples.size(), "series");
     }
     return samples;
   }

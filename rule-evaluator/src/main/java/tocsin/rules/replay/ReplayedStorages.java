@@ -71,8 +71,7 @@ final class ReplayedStorages implements Expressions, SampleSink, TemplateExpande
             new EngineMetrics(new PrometheusRegistry()));
     if (isEmbeddedStore(history)) {
       var settings =
-          new ConstantLabelFinder.Settings(
-              true, dependencies.settings().externalLabels(), recorded);
+          new ConstantLabelFinder.Settings(dependencies.settings().externalLabels(), recorded);
       engine = engine.ignoring(new ConstantLabelFinder(history, () -> settings));
     }
     return new Storage(

@@ -55,14 +55,6 @@ public final class RuleReplay {
     TemplateExpander of(Engine engine, String externalUrl, Labels externalLabels);
   }
 
-  /// Starts a replay at the loop's time.
-  ///
-  /// @param end the latest evaluation time
-  /// @param alerts called on the loop
-  public RuleReplay(VirtualLoop loop, Dependencies parts, Instant end, AlertSink alerts) {
-    this(loop, parts, _ -> parts.history(), end, alerts);
-  }
-
   /// Starts a replay whose groups read different storages.
   ///
   /// @param historyOf the stored samples of a group; the same instance for the same storage

@@ -158,7 +158,7 @@ public final class AlertingRules {
   }
 
   static EvaluationException limitExceeded(int limit, long alerts) {
-    return new EvaluationException("exceeded limit of " + limit + " with " + alerts + " alerts");
+    return EvaluationException.overLimit(limit, alerts, "alerts");
   }
 
   private Outcome conclude(Evaluation evaluation, List<Change> changes, boolean overtaken) {

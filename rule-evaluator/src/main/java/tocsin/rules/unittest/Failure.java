@@ -11,9 +11,9 @@ import tocsin.rules.unittest.RuleTestFile.Test;
 
 /// A failed assertion.
 ///
-/// @param text in promtool's format, indented by four spaces
+/// @param assertion in promtool's format
 /// @param difference one line for each missing, unexpected or different item
-public record Failure(String test, String text, List<String> difference) {
+public record Failure(String test, String assertion, List<String> difference) {
   /// Copies the lines.
   public Failure {
     difference = List.copyOf(difference);
@@ -21,16 +21,26 @@ public record Failure(String test, String text, List<String> difference) {
 
   /// A failure without a diff.
   public static Failure of(Test test, String text) {
-    return new Failure(test.name(), named(test) + "    " + text, List.of());
+    return new Failure(test.name(), text, List.of());
   }
 
   /// A failure with a diff.
   public static Failure of(Test test, String text, List<String> difference) {
-    return new Failure(test.name(), named(test) + "    " + text, difference);
+    return new Failure(test.name(), text, difference);
   }
 
-  private static String named(Test test) {
-    return test.name().isEmpty() ? "" : "    name: " + test.name() + ",\n";
+  /// The assertion below the name of its test, indented by four spaces.
+  public String text() {
+    return named(assertion);
+  }
+
+  /// The same without what was expected and found.
+  public String heading() {
+    return named(assertion.lines().findFirst().orElse(""));
+  }
+
+  private String named(String text) {
+    return (test.isEmpty() ? "" : "    name: " + test + ",\n") + "    " + text;
   }
 
   static Failure ofAlerts(

@@ -28,6 +28,7 @@ class LedgerEntryTest {
   private static RuleAlert sentAs(AlertState state) {
     return new RuleAlert(
         Labels.of("alertname", "Down"),
+        Labels.of("alertname", "Down"),
         Labels.EMPTY,
         1,
         Optional.of(state),

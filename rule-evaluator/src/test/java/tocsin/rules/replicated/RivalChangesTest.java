@@ -58,7 +58,8 @@ final class RivalChangesTest {
       MapWrites.put(
           states,
           ALERT,
-          new RuleAlert(LABELS, Labels.EMPTY, 1, firing, Optional.of(loop.now()), loop.now()));
+          new RuleAlert(
+              LABELS, LABELS, Labels.EMPTY, 1, firing, Optional.of(loop.now()), loop.now()));
     }
 
     void endAnEpisode() {

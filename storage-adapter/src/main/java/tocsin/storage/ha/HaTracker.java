@@ -77,18 +77,14 @@ public final class HaTracker {
 
   /// The other members.
   ///
-  /// @param channel reaches those that know the [DefaultReplicaLabels]; empty if clustering is off
+  /// @param channel is empty if clustering is off
   /// @param areMet whether this member has stopped waiting for them
-  /// @param areCapable whether no live one is known to run a release without these labels
   /// @param knowOwnHosts whether the rules of all live ones know the `instance` of a standby's host
   public record Peers(
-      Optional<PeerChannel> channel,
-      BooleanSupplier areMet,
-      BooleanSupplier areCapable,
-      BooleanSupplier knowOwnHosts) {
+      Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier knowOwnHosts) {
+
     /// For a member that is alone.
-    public static final Peers NONE =
-        new Peers(Optional.empty(), () -> true, () -> true, () -> true);
+    public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
   }
 
   /// Opens the replicated map. Call this on `loop`.
@@ -144,11 +140,11 @@ public final class HaTracker {
     }
   }
 
-  /// Whether the [DefaultReplicaLabels] are in effect. A member of an earlier release stores and
-  /// reads series with these labels, and would count them once more without. So they are kept while
-  /// such a member is live, or may be among the peers that have not been met.
+  /// Whether the [DefaultReplicaLabels] are in effect. Before the cluster's first election, a
+  /// member that still waits for its peers keeps the labels. It learns each replica's targets
+  /// meanwhile, so that a standby's samples do not enter the series of the elected replica.
   public boolean usesDefaultLabels() {
-    return (usedDefaults || peers.areMet().getAsBoolean()) && peers.areCapable().getAsBoolean();
+    return usedDefaults || peers.areMet().getAsBoolean();
   }
 
   /// Which jobs have come in the same requests.

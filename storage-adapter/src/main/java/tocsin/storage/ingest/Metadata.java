@@ -51,11 +51,6 @@ public final class Metadata {
 
   private final MemoryPool memory;
 
-  /// Creates a store without a memory budget.
-  public Metadata() {
-    this(MemoryBudget.unlimited());
-  }
-
   /// Creates a store that also drops what exceeds a quarter of the budget for caches.
   public Metadata(MemoryBudget budget) {
     this(budget.pool(MemoryUse.CACHES), new AtomicLong());

@@ -83,13 +83,6 @@ public final class RemoteReadServer {
     void writeTo(OutputStream out) throws IOException;
   }
 
-  /// Serves a source.
-  ///
-  /// @param external the current external labels
-  public RemoteReadServer(SeriesSource source, Supplier<Labels> external, Limits limits) {
-    this(source, external, limits, CancellationCheck.ENDLESS);
-  }
-
   /// Serves a source, and reserves the memory of selections and buffered responses from `memory`.
   public RemoteReadServer(
       SeriesSource source, Supplier<Labels> external, Limits limits, CancellationCheck memory) {

@@ -17,11 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.labels.Matcher;
 import tocsin.labels.Scope;
-import tocsin.memory.MemoryBudget;
 import tocsin.memory.MemoryLease;
 import tocsin.memory.MemoryLimitException;
 import tocsin.memory.MemoryPool;
-import tocsin.memory.MemoryUse;
 import tocsin.promql.ScopedSelectors;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Printer;
@@ -99,11 +97,6 @@ public final class RemoteExpressions implements Expressions {
                       .append(LogQueries.encoded(value))));
       return form.toString();
     }
-  }
-
-  /// Expressions that the servers evaluate.
-  public RemoteExpressions(QuerySettings settings, Transport transport, ParserOptions syntax) {
-    this(settings, transport, syntax, MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
   }
 
   /// Expressions whose responses count against a memory pool while they are parsed.

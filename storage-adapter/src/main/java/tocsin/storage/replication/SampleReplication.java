@@ -93,12 +93,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
   /// @param copies carries stored samples, which must not delay new ones
   /// @param expected whether the member is configured to join others. If so, a write without a
   ///   second copy is counted even before it has met a peer
-  public record Peers(String self, PeerChannel streams, PeerChannel copies, boolean expected) {
-    /// The peers of a member that may be the only one.
-    public Peers(String self, PeerChannel streams, PeerChannel copies) {
-      this(self, streams, copies, false);
-    }
-  }
+  public record Peers(String self, PeerChannel streams, PeerChannel copies, boolean expected) {}
 
   private SampleReplication(
       LocalReplica local,

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.cluster.PeerChannel;
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -84,11 +85,12 @@ final class DefaultReplicasTest {
     var registry = new PrometheusRegistry();
     var peers =
         new HaTracker.Peers(
-            Optional.of(new Channel(member, peer)), () -> met, () -> upgraded, () -> upgraded);
+            Optional.of(new Channel(member, peer)), () -> met && upgraded, () -> upgraded);
     var tracker =
         new HaTracker(settings, network.start(member), peers, loop, store::append, registry);
     store.joinReplicas(settings.defaultLabels(), tracker::usesDefaultLabels);
-    return new RemoteWriteReceiver(store, loop::now, new IngestMetrics(registry), new Metadata())
+    return new RemoteWriteReceiver(
+            store, loop::now, new IngestMetrics(registry), new Metadata(MemoryBudget.unlimited()))
         .withHaTracker(tracker);
   }
 

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.value.StaleMarker;
 import tocsin.replica.Stamp;
 import tocsin.replica.Versioned;
@@ -114,7 +115,11 @@ final class HaTrackerTest {
     var registry = new PrometheusRegistry();
     try (var store = LocalStore.open(StoreSettings.of(folder), registry, new Random(1))) {
       var receiver =
-          new RemoteWriteReceiver(store, loop::now, new IngestMetrics(registry), new Metadata())
+          new RemoteWriteReceiver(
+                  store,
+                  loop::now,
+                  new IngestMetrics(registry),
+                  new Metadata(MemoryBudget.unlimited()))
               .withHaTracker(a);
       for (int replica = 0; replica < 2; replica++) {
         var series = SeriesProto.series("__name__", "up", "replica", "r" + replica, "zone", "z");
@@ -132,7 +137,11 @@ final class HaTrackerTest {
     var registry = new PrometheusRegistry();
     try (var store = LocalStore.open(StoreSettings.of(folder), registry, new Random(1))) {
       var receiver =
-          new RemoteWriteReceiver(store, loop::now, new IngestMetrics(registry), new Metadata())
+          new RemoteWriteReceiver(
+                  store,
+                  loop::now,
+                  new IngestMetrics(registry),
+                  new Metadata(MemoryBudget.unlimited()))
               .withHaTracker(a);
       long now = loop.now().toEpochMilli();
       var lagging = SeriesProto.series("__name__", "up", "replica", "r0");

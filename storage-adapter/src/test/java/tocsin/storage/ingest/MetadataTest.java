@@ -3,9 +3,10 @@ package tocsin.storage.ingest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import tocsin.memory.MemoryBudget;
 
 class MetadataTest {
-  private final Metadata metadata = new Metadata();
+  private final Metadata metadata = new Metadata(MemoryBudget.unlimited());
 
   @Test
   void metadataBeyondTheTotalLimitIsDropped() {

@@ -45,7 +45,7 @@ class RemoteWriteTest {
   @BeforeEach
   void open() throws IOException {
     store = LocalStore.open(StoreSettings.of(folder), new PrometheusRegistry(), new Random(1));
-    metadata = new Metadata();
+    metadata = new Metadata(MemoryBudget.unlimited());
     var metrics = new IngestMetrics(new PrometheusRegistry());
     receiver = new RemoteWriteReceiver(store, () -> Instant.ofEpochMilli(NOW), metrics, metadata);
   }

@@ -101,7 +101,10 @@ class RemoteReadTest {
 
   private RemoteReadServer server(long samples) {
     return new RemoteReadServer(
-        store, () -> Labels.of("cluster", "x"), new RemoteReadServer.Limits(samples, 1, 400));
+        store,
+        () -> Labels.of("cluster", "x"),
+        new RemoteReadServer.Limits(samples, 1, 400),
+        CancellationCheck.ENDLESS);
   }
 
   private Answer post(URI target, Map<String, String> headers, byte[] body, Duration timeout)

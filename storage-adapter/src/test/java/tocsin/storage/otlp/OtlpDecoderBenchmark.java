@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
+import tocsin.memory.MemoryBudget;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.ingest.Metadata;
 import tocsin.storage.local.LocalStore;
@@ -41,14 +42,14 @@ public final class OtlpDecoderBenchmark {
     long[][] bytes = new long[2][MEASURED];
     try (LocalStore own = open(folder.resolve("own"));
         LocalStore generated = open(folder.resolve("generated"))) {
-      var metadata = new Metadata();
+      var metadata = new Metadata(MemoryBudget.unlimited());
       var receiver =
           new OtlpReceiver(
               own,
               () -> Instant.ofEpochMilli(end),
               () -> OtlpTranslation.DEFAULT,
               new OtlpMetrics(new PrometheusRegistry()),
-              new Metadata());
+              new Metadata(MemoryBudget.unlimited()));
       for (int i = 0; i < WARM_UP + MEASURED; i++) {
         byte[] request = new GeneratedRequests(i, START + i * 1000L).request(mixed);
         for (int turn = 0; turn < 2; turn++) {

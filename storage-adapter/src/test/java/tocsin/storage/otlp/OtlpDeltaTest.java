@@ -113,7 +113,7 @@ final class OtlpDeltaTest {
         () -> Instant.ofEpochMilli(NOW),
         () -> OtlpTranslation.DEFAULT,
         new OtlpMetrics(new PrometheusRegistry()),
-        new Metadata());
+        new Metadata(MemoryBudget.unlimited()));
   }
 
   @AfterEach

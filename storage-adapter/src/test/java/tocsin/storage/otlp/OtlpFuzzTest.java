@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tocsin.memory.MemoryBudget;
 import tocsin.storage.Mutants;
 import tocsin.storage.codec.ProtoOut;
 import tocsin.storage.ingest.Metadata;
@@ -67,7 +68,7 @@ class OtlpFuzzTest {
               () -> Instant.ofEpochMilli(NOW),
               () -> OtlpTranslation.DEFAULT,
               new OtlpMetrics(new PrometheusRegistry()),
-              new Metadata());
+              new Metadata(MemoryBudget.unlimited()));
       assertThat(receiver.write(request())).isInstanceOf(OtlpOutcome.Read.class);
       int refused =
           Mutants.refused(

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.histogram.HistogramText;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.storage.ingest.Metadata;
@@ -40,7 +41,7 @@ final class OtlpGeneratedClassesTest {
 
   @TempDir Path folder;
   private LocalStore store;
-  private final Metadata metadata = new Metadata();
+  private final Metadata metadata = new Metadata(MemoryBudget.unlimited());
 
   @BeforeEach
   void open() throws Exception {
@@ -91,7 +92,7 @@ final class OtlpGeneratedClassesTest {
   @ValueSource(booleans = {false, true})
   void bothDecodersStoreTheSame(boolean promoting) throws Exception {
     OtlpTranslation rules = promoting ? PROMOTING : OtlpTranslation.DEFAULT;
-    var expectedMetadata = new Metadata();
+    var expectedMetadata = new Metadata(MemoryBudget.unlimited());
     try (LocalStore expected = open("generated")) {
       for (int seed = 0; seed < 3; seed++) {
         byte[] request = new GeneratedRequests(seed, NOW + seed * 1000L).request(true);

@@ -35,7 +35,7 @@ class OtlpReceiverTest {
 
   @TempDir Path folder;
   private LocalStore store;
-  private final Metadata metadata = new Metadata();
+  private final Metadata metadata = new Metadata(MemoryBudget.unlimited());
 
   @BeforeEach
   void open() throws Exception {

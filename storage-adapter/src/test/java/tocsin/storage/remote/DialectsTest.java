@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Scope;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.parse.ParserOptions;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.Expression;
@@ -56,7 +58,12 @@ class DialectsTest {
           headers = sent;
           return new Transport.Answer(status, "", "", body.getBytes(UTF_8));
         };
-    return new RemoteExpressions(settings, transport, ParserOptions.SERVER).in(language);
+    return new RemoteExpressions(
+            settings,
+            transport,
+            ParserOptions.SERVER,
+            MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION))
+        .in(language);
   }
 
   private static RuleGroupSpec group(Optional<Scope> team, RuleGroupSpec.Extensions keys) {

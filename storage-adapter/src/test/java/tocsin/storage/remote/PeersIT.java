@@ -32,7 +32,10 @@ import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
 import tocsin.loop.LoopThread;
+import tocsin.memory.MemoryBudget;
+import tocsin.memory.MemoryUse;
 import tocsin.promql.parse.ParserOptions;
+import tocsin.promql.source.CancellationCheck;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.EvaluationException;
@@ -93,7 +96,8 @@ class PeersIT {
     return new RemoteExpressions(
         new QuerySettings(List.of(servers), TIMEOUT, PartialAnswers.FAIL),
         transport,
-        ParserOptions.SERVER);
+        ParserOptions.SERVER,
+        MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
   }
 
   private static final URI NOBODY = URI.create("http://127.0.0.1:1");
@@ -202,7 +206,9 @@ class PeersIT {
   }
 
   private static HttpServer serving(LocalStore store) throws IOException {
-    var server = new RemoteReadServer(store, () -> Labels.EMPTY, RemoteReadServer.Limits.DEFAULT);
+    var server =
+        new RemoteReadServer(
+            store, () -> Labels.EMPTY, RemoteReadServer.Limits.DEFAULT, CancellationCheck.ENDLESS);
     var endpoint =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 10);
     endpoint.createContext("/api/v1/read", exchange -> answer(server, exchange));

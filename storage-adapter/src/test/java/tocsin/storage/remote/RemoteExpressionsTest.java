@@ -50,7 +50,12 @@ class RemoteExpressionsTest {
   private List<Sample> evaluate(PartialAnswers partial) throws EvaluationException {
     var servers = List.of(URI.create("http://a:9090/"), URI.create("http://b:9090/prefix"));
     var settings = new QuerySettings(servers, Duration.ofSeconds(7), partial);
-    var expressions = new RemoteExpressions(settings, this::post, ParserOptions.SERVER);
+    var expressions =
+        new RemoteExpressions(
+            settings,
+            this::post,
+            ParserOptions.SERVER,
+            MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
     return expressions.compile("up   == 0").evaluate(1_700_000_000_123L);
   }
 
@@ -245,7 +250,12 @@ class RemoteExpressionsTest {
     var settings =
         new QuerySettings(
             List.of(URI.create("http://a")), Duration.ofSeconds(7), PartialAnswers.FAIL);
-    var expressions = new RemoteExpressions(settings, this::post, ParserOptions.SERVER);
+    var expressions =
+        new RemoteExpressions(
+            settings,
+            this::post,
+            ParserOptions.SERVER,
+            MemoryBudget.unlimited().pool(MemoryUse.RULE_EVALUATION));
     answersJson(400, refusal);
     answersJson(200, EMPTY.formatted(""));
     answersJson(200, EMPTY.formatted(""));

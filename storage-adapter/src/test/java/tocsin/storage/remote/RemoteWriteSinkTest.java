@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink.Receipt;
 import tocsin.rules.SampleSink.Refused;
@@ -124,7 +125,10 @@ class RemoteWriteSinkTest {
         LocalStore.open(StoreSettings.of(folder), new PrometheusRegistry(), new Random(1))) {
       var receiver =
           new RemoteWriteReceiver(
-              store, loop::now, new IngestMetrics(new PrometheusRegistry()), new Metadata());
+              store,
+              loop::now,
+              new IngestMetrics(new PrometheusRegistry()),
+              new Metadata(MemoryBudget.unlimited()));
       for (byte[] packed : messages) {
         assertThat(receiver.writeV1(unpacked(packed))).isInstanceOf(WriteOutcome.Written.class);
       }

@@ -90,7 +90,7 @@ final class ReplicaCluster implements AutoCloseable {
       var replication =
           SampleReplication.start(
               store,
-              new SampleReplication.Peers(name, channel, channel),
+              new SampleReplication.Peers(name, channel, channel, false),
               SETTINGS,
               () -> NOW,
               random,

@@ -3,6 +3,7 @@ package tocsin.simulation;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import tocsin.mesh.LogStores;
 import tocsin.mesh.Mesh;
@@ -26,7 +27,12 @@ final class MeshMember {
     this.disk = disk;
     this.loop = new Skewed(time, skew);
     this.mesh =
-        new Mesh(network.plug(name, loop), disk, MeshTiming.defaults(), new PrometheusRegistry());
+        new Mesh(
+            network.plug(name, loop),
+            disk,
+            MeshTiming.defaults(),
+            new PrometheusRegistry(),
+            Optional.empty());
     this.map = mesh.open(Register.MAP, loop);
   }
 
@@ -35,7 +41,11 @@ final class MeshMember {
     var network = new SimNetwork(loop, new SplittableRandom(1));
     var mesh =
         new Mesh(
-            network.plug("alone", loop), logs, MeshTiming.defaults(), new PrometheusRegistry());
+            network.plug("alone", loop),
+            logs,
+            MeshTiming.defaults(),
+            new PrometheusRegistry(),
+            Optional.empty());
     return mesh.open(Register.MAP, loop).size();
   }
 

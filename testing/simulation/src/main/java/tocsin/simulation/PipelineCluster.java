@@ -71,7 +71,12 @@ final class PipelineCluster implements AutoCloseable {
   private static PipelineConfig config(String member, SimReceiver receiver) {
     var pager =
         new Integration(
-            "webhook", 0, true, request -> receiver.receive(member, request.notification()));
+            "webhook",
+            0,
+            true,
+            false,
+            0,
+            request -> receiver.receive(member, request.notification()));
     var root =
         new RouteSpec(
             Optional.of("pager"),

@@ -1,6 +1,5 @@
 package tocsin.simulation;
 
-import com.google.common.collect.Sets;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +33,6 @@ import tocsin.oncall.Calendars;
 import tocsin.pipeline.AlertPipeline;
 import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.AlertSink;
-import tocsin.server.member.cluster.MeshPart;
 import tocsin.server.member.environment.Connection;
 import tocsin.server.member.environment.Environment;
 import tocsin.server.member.environment.MapLogs;
@@ -204,11 +202,7 @@ final class SimEnvironment implements Environment, Outputs {
   @Override
   public Connection join(Set<String> capabilities) {
     int named = cluster.setup.knowsClusterSize ? cluster.names().size() - 1 : 0;
-    cluster.announced.put(
-        name,
-        cluster.setup.previousRelease.contains(name)
-            ? Sets.difference(capabilities, Set.of(MeshPart.SOURCE_DEFAULTS))
-            : capabilities);
+    cluster.announced.put(name, capabilities);
     SimNetwork.Port port = cluster.network.plug(name, process);
     if (cluster.setup.detectsFailures) {
       port.detectFailures(cluster.names(), cpu.loop(), new Random(random.nextLong()));

@@ -5,6 +5,7 @@ import java.util.Random;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 import tocsin.mesh.swim.Claim;
 import tocsin.mesh.swim.Network;
@@ -38,6 +39,7 @@ final class SimMembership implements Network, Observer {
             name,
             name + PORT,
             SwimTiming.defaults(),
+            ClusterTiming.DEFAULT.silenceTimeout(),
             loop,
             this,
             new Swim.IntegrationStatuses(this, random));

@@ -92,8 +92,8 @@ final class SimSetup {
   /// that, it always sees a majority.
   boolean knowsClusterSize = true;
 
-  /// The members that lack the capabilities added since 0.7.0.
-  Set<String> previousRelease = Set.of();
+  /// The values of `--ha-tracker.cluster-label`.
+  List<String> pairLabels = List.of();
 
   /// How far the members' clocks are ahead when they start.
   Map<String, Duration> skews = Map.of();
@@ -203,7 +203,7 @@ final class SimSetup {
         store.apply(directory.resolve("samples")),
         new MemberSettings.Ingestion(
             replication,
-            new HaSettings("", List.of(), Duration.ofSeconds(30)),
+            new HaSettings("", pairLabels, Duration.ofSeconds(30)),
             false,
             MemberSettings.OtlpMode.OFF),
         new MemberSettings.Query(

@@ -52,7 +52,8 @@ final class ConfigScenario {
               network.plug(name, clock),
               disks.get(name),
               MeshTiming.defaults(),
-              new PrometheusRegistry());
+              new PrometheusRegistry(),
+              Optional.empty());
       store = new ConfigStore(mesh, clock, name, ConfigStore.Capacity.ofHeap(1 << 30));
     }
   }

@@ -8,10 +8,12 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import tocsin.cluster.ClusterTiming;
 import tocsin.loop.EventLoop;
 import tocsin.mesh.Mesh;
 import tocsin.mesh.MeshTiming;
@@ -42,7 +44,8 @@ final class IdleMeshTest {
               network.plug(name, time),
               new SimDisk(time, random.split()),
               MeshTiming.defaults(),
-              new PrometheusRegistry());
+              new PrometheusRegistry(),
+              Optional.empty());
       var _ = mesh.open(Register.MAP, new Counting()).put(name, new Register.Value(1, name));
     }
     assertThat(timersOfAMemberInASecond()).isBetween(1.0, 1.1);
@@ -58,7 +61,8 @@ final class IdleMeshTest {
                   network.plug(name, time),
                   new SimDisk(time, random.split()),
                   MeshTiming.defaults(),
-                  new PrometheusRegistry())
+                  new PrometheusRegistry(),
+                  Optional.empty())
               .open(SubmissionSchema.MAP, new Counting());
     }
     assertThat(timersOfAMemberInASecond()).isLessThan(1.0);
@@ -75,7 +79,8 @@ final class IdleMeshTest {
                         network.plug(name, time),
                         new SimDisk(time, random.split()),
                         MeshTiming.defaults(),
-                        new PrometheusRegistry())
+                        new PrometheusRegistry(),
+                        Optional.empty())
                     .open(
                         MapSchema.of("feature", MapSchema.Sync.BACKGROUND, Codec.TEXT, Codec.TEXT),
                         time))
@@ -104,6 +109,7 @@ final class IdleMeshTest {
               name,
               name,
               SwimTiming.defaults(),
+              ClusterTiming.DEFAULT.silenceTimeout(),
               new Counting(),
               wire,
               new Swim.IntegrationStatuses(wire, new Random(1)));

@@ -70,7 +70,8 @@ final class JoiningMemberTest {
             cluster.network.plug("c", new Skewed(cluster.time, Duration.ZERO)),
             cluster.disk("c"),
             MeshTiming.defaults(),
-            new PrometheusRegistry());
+            new PrometheusRegistry(),
+            Optional.empty());
     storm(8);
 
     assertPagedOnceWithin(Duration.ofSeconds(1));

@@ -78,7 +78,8 @@ final class Judge {
               received.add(of(cluster.time.now(), member, request.notification()));
               return new SendResult.Delivered(Map.of(), "ok");
             };
-        List<Integration> integrations = List.of(new Integration("webhook", 0, true, notifier));
+        List<Integration> integrations =
+            List.of(new Integration("webhook", 0, true, false, 0, notifier));
         return config.withReceivers(
             config.receivers().stream()
                 .map(each -> new Receiver(each.name(), integrations))

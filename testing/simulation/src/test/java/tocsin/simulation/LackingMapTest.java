@@ -6,6 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +38,8 @@ final class LackingMapTest {
             links,
             new SimDisk(time, random.split()),
             MeshTiming.defaults(),
-            new PrometheusRegistry());
+            new PrometheusRegistry(),
+            Optional.empty());
     return new Member(
         mesh,
         new MeshClusterView(links, mesh, time),

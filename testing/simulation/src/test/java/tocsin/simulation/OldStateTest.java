@@ -187,7 +187,9 @@ final class OldStateTest {
     cluster.setup.configuration =
         SimSetup.configuration(ROUTES.formatted(repeatInterval), OWN, RULES);
     List<Integration> integrations =
-        List.of(new Integration("webhook", 0, true, request -> receive(request.notification())));
+        List.of(
+            new Integration(
+                "webhook", 0, true, false, 0, request -> receive(request.notification())));
     cluster.setup.notifiers =
         (_, routing) ->
             routing

@@ -157,16 +157,14 @@ final class OneSourceTest {
   }
 
   @Test
-  void upgradeWithAPair() {
-    cluster.setup.previousRelease = Set.of("a");
+  void storedSeriesHaveTheLabelOfAReplica() {
+    cluster.setup.pairLabels = List.of("prometheus_replica");
     addTargets(EU.with("prometheus_replica", "p-0"), "web-1", "web-2");
     begin("{}");
-    assertThat(last.get("Sum").labels().has("cluster")).isFalse();
     assertThat(last.get("Target").labels().has("prometheus_replica")).isTrue();
-    cluster.stop("a");
-    pass(1);
-    cluster.setup.previousRelease = Set.of();
-    cluster.start("a");
+    cluster.names().forEach(cluster::stop);
+    cluster.setup.pairLabels = List.of();
+    cluster.names().forEach(cluster::start);
     pass(2);
     addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
     assertThatNothingFlapped();

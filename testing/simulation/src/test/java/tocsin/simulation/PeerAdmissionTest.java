@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import tocsin.mesh.Mesh;
@@ -21,7 +22,8 @@ final class PeerAdmissionTest {
             network.plug(name, loop),
             new SimDisk(loop, random.split()),
             MeshTiming.defaults(),
-            new PrometheusRegistry())
+            new PrometheusRegistry(),
+            Optional.empty())
         .open(Register.MAP, loop);
   }
 

@@ -43,7 +43,12 @@ final class RefusedWriteTest {
 
     private Member(String name, SimDisk logs) {
       var mesh =
-          new Mesh(network.plug(name, own), logs, MeshTiming.defaults(), new PrometheusRegistry());
+          new Mesh(
+              network.plug(name, own),
+              logs,
+              MeshTiming.defaults(),
+              new PrometheusRegistry(),
+              Optional.empty());
       silences =
           new Silences(
               mesh.open(SilenceSchema.of(DAY), own),
@@ -179,7 +184,8 @@ final class RefusedWriteTest {
             new SimNetwork(alone, new SplittableRandom(1)).plug("a", alone),
             disk,
             MeshTiming.defaults(),
-            new PrometheusRegistry());
+            new PrometheusRegistry(),
+            Optional.empty());
     return mesh.open(SilenceSchema.of(DAY), alone).get("id1").stream().toList();
   }
 }

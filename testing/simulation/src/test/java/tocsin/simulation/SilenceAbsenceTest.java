@@ -40,7 +40,7 @@ final class SilenceAbsenceTest {
       this.disk = disk;
       var links = network.plug(name, own);
       var registry = new PrometheusRegistry();
-      var mesh = new Mesh(links, disk, MeshTiming.defaults(), registry);
+      var mesh = new Mesh(links, disk, MeshTiming.defaults(), registry, Optional.empty());
       silences =
           new Silences(
               mesh.open(SilenceSchema.of(RETENTION), own),

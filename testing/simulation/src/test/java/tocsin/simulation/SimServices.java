@@ -20,6 +20,7 @@ import tocsin.alertmanagers.AlertmanagerSet;
 import tocsin.alertmanagers.Alertmanagers;
 import tocsin.alertmanagers.AlertmanagersMetrics;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -80,7 +81,10 @@ final class SimServices implements AutoCloseable {
             StoreSettings.of(folder).withLateWindow(Duration.ofHours(1)), registry, new Random(0));
     receiver =
         new RemoteWriteReceiver(
-            storage, cluster.time::now, new IngestMetrics(registry), new Metadata());
+            storage,
+            cluster.time::now,
+            new IngestMetrics(registry),
+            new Metadata(MemoryBudget.unlimited()));
     cluster.setup.storages = process -> Map.of(STORAGE, storageOf(process));
     cluster.setup.alertmanagerClient = process -> Optional.of(alertmanagerOf(process));
   }

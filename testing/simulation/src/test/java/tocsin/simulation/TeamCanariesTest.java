@@ -108,7 +108,7 @@ final class TeamCanariesTest {
                   paged.putIfAbsent(alert.name() + alert.labels().get("round"), page.now()));
           return new SendResult.Delivered(Map.of(), "ok");
         };
-    var integrations = List.of(new Integration("webhook", 0, true, notifier));
+    var integrations = List.of(new Integration("webhook", 0, true, false, 0, notifier));
     cluster.setup.notifiers =
         (_, routing) ->
             routing

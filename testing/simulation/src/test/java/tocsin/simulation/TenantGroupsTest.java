@@ -45,7 +45,9 @@ final class TenantGroupsTest {
     var pager =
         new Receiver(
             "pager",
-            List.of(new Integration("webhook", 0, true, request -> page(request.notification()))));
+            List.of(
+                new Integration(
+                    "webhook", 0, true, false, 0, request -> page(request.notification()))));
     cluster.setup.notifiers = (_, routing) -> routing.pipeline().withReceivers(List.of(pager));
   }
 

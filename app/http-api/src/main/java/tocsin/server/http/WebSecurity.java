@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
 import tocsin.files.FileSnapshot;
+import tocsin.yaml.Problems.Problem;
 
 /// TLS and authentication for every route.
 public interface WebSecurity {
@@ -62,13 +63,13 @@ public interface WebSecurity {
   /// What a running member makes of its web configuration.
   ///
   /// @param inForce the file as it was last accepted; empty if a start could not use that
-  /// @param errors why the current file is rejected, one on each line
+  /// @param errors why the current file is rejected
   /// @param warnings those about the file in force, which have been logged
-  record Status(Optional<FileSnapshot> inForce, Optional<String> errors, List<String> warnings) {}
+  record Status(Optional<FileSnapshot> inForce, List<Problem> errors, List<Problem> warnings) {}
 
   /// Looks for changes, as a request would. Blocks.
   default Status status() {
-    return new Status(Optional.empty(), Optional.empty(), List.of());
+    return new Status(Optional.empty(), List.of(), List.of());
   }
 
   /// Also admits requests that have a token for their path.

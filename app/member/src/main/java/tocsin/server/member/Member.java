@@ -116,12 +116,8 @@ public final class Member {
     alarms = ProblemsPart.outlet(config, pipeline, alerts, absences, settings, environment);
     var storages =
         new RoutedStorages(
-            store,
-            queries,
-            config::settings,
-            settings.externalUrl(),
-            mesh::peersHaveSourceDefaults,
-            environment.clock());
+            store, queries, config::settings, settings.externalUrl(), environment.clock());
+
     rules =
         RulesPart.open(
             new RulesPart.Joined(storages, mesh, alerts, ingestion),

@@ -31,10 +31,6 @@ public record Recording(
     Optional<Supplier<List<Alert>>> stored,
     UnaryOperator<List<Alert>> relabel,
     List<String> warnings) {
-  /// A recording from a data directory.
-  public Recording(EventStore history, Set<String> ruleNames) {
-    this(history, ruleNames, false);
-  }
 
   /// @param rulesPost whether the server that runs the rules posted their alerts
   public Recording(EventStore history, Set<String> ruleNames, boolean rulesPost) {

@@ -135,7 +135,8 @@ class RecordedRunTest {
 
   private Run replay(PipelineConfig config, List<RuleGroupSpec> rules, Instant from)
       throws Exception {
-    var recording = new Recording(EventStore.read(folder), Recording.alertNames(rules, rules));
+    var recording =
+        new Recording(EventStore.read(folder), Recording.alertNames(rules, rules), false);
     return ReplayRun.run(
         new ReplayRun.Input(
             samples,
@@ -186,6 +187,15 @@ class RecordedRunTest {
                   EngineOptions.SERVER,
                   Engine.Limits.SERVER,
                   RuleTemplates::new),
+              _ ->
+                  new RuleReplay.Dependencies(
+                          samples,
+                          RULES,
+                          SETTINGS,
+                          EngineOptions.SERVER,
+                          Engine.Limits.SERVER,
+                          RuleTemplates::new)
+                      .history(),
               END,
               alerts -> pipeline.putFromRules(alerts).join());
       while (loop.now().isBefore(END.minus(Duration.ofMinutes(40)))) {
@@ -220,6 +230,8 @@ class RecordedRunTest {
                             "webhook",
                             0,
                             random.nextBoolean(),
+                            false,
+                            0,
                             request -> deliver(request.notification())))))
             .toList();
     return new PipelineConfig(

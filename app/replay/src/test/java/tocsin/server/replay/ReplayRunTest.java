@@ -81,7 +81,8 @@ class ReplayRunTest {
   private final Recording nothingRecorded;
 
   ReplayRunTest() throws IOException {
-    nothingRecorded = new Recording(EventStore.read(Path.of("no-history")), Set.of("HighLoad"));
+    nothingRecorded =
+        new Recording(EventStore.read(Path.of("no-history")), Set.of("HighLoad"), false);
     Labels labels = Labels.of("__name__", "load", "host", "h1");
     for (int minute = -120; minute < 3 * 1_440; minute++) {
       int ofDay = Math.floorMod(minute, 1_440);

@@ -78,12 +78,7 @@ public record Options(
   /// Storage settings.
   ///
   /// @param retention applies to expired silences and the notification log
-  public record Storage(
-      Path path,
-      Duration retention,
-      Duration maintenanceInterval,
-      Samples samples,
-      History history) {}
+  public record Storage(Path path, Duration retention, Samples samples, History history) {}
 
   /// Limits of the alert history.
   ///
@@ -161,12 +156,10 @@ public record Options(
 
   /// Limits and intervals for alerts and silences; a limit of 0 means none.
   public record Alerts(
-      Duration gcInterval,
       int limit,
       int perAlertnameLimit,
       int groupLimit,
       AlertSize size,
-      Duration dispatchMaintenanceInterval,
       Duration startDelay,
       int maxSilences,
       int maxSilenceBytes,

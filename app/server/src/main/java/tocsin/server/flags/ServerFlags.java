@@ -110,17 +110,6 @@ public class ServerFlags {
   List<String> features = new ArrayList<>();
 
   @Option(
-      names = "--auto-gomemlimit",
-      negatable = true,
-      description = "No effect: the JVM follows container limits.")
-  boolean followsMemoryLimit;
-
-  @Option(
-      names = "--auto-gomemlimit.ratio",
-      description = "No effect: set -XX:MaxRAMPercentage in TOCSIN_JAVA_OPTS.")
-  double memoryRatio = 0.9;
-
-  @Option(
       names = "--query.lookback-delta",
       description = "How far a selector looks back for the latest sample.")
   Duration lookback = Duration.ofMinutes(5);
@@ -168,6 +157,9 @@ public class ServerFlags {
   @Mixin(name = "Shadow mode")
   ShadowFlags shadow = new ShadowFlags();
 
+  @Mixin(name = InertFlags.HEADING)
+  InertFlags inert = new InertFlags();
+
   @Option(names = "--version", description = "Show the version.")
   boolean version;
 
@@ -198,6 +190,7 @@ public class ServerFlags {
     if (tocsinConfigOptional && tocsinConfig.isEmpty()) {
       throw new IllegalArgumentException("--tocsin.config.optional needs --tocsin.config");
     }
+    inert.check();
     return new Options(
         Path.of(configFile),
         path(tocsinConfig),

@@ -19,12 +19,6 @@ final class StorageFlags {
   Duration retention = Duration.ofDays(5);
 
   @Option(
-      names = "--data.maintenance-interval",
-      description =
-          "No effect: each change is written at once, and logs are compacted as they" + " grow.")
-  Duration maintenance = Duration.ofMinutes(15);
-
-  @Option(
       names = "--storage.samples.retention",
       description =
           "How long to keep samples in the local store. Without this flag, they also stay"
@@ -69,11 +63,6 @@ final class StorageFlags {
 
   @Option(names = "--log.silences", negatable = true, description = "Log each silence change.")
   boolean logSilences;
-
-  @Option(
-      names = "--alerts.gc-interval",
-      description = "No effect: old alerts are removed every minute.")
-  Duration gcInterval = Duration.ofMinutes(30);
 
   @Option(
       names = "--alerts.per-alertname-limit",
@@ -124,11 +113,6 @@ final class StorageFlags {
   int maxGroups;
 
   @Option(
-      names = "--dispatch.maintenance-interval",
-      description = "No effect: a group is removed as soon as it is empty.")
-  Duration dispatchMaintenance = Duration.ofSeconds(30);
-
-  @Option(
       names = "--dispatch.start-delay",
       description = "Minimum time before the first notification after a start.")
   Duration startDelay = Duration.ZERO;
@@ -138,7 +122,7 @@ final class StorageFlags {
       throw new IllegalArgumentException("tocsin: Options.StoragePath is required");
     }
     ServerFlags.positive("data.retention", retention);
-    ServerFlags.positive("data.maintenance-interval", maintenance);
+
     ServerFlags.positive("storage.samples.retention", samplesRetention);
     var samples =
         new Options.Samples(
@@ -151,7 +135,7 @@ final class StorageFlags {
                     : OptionalLong.empty()),
             outOfOrderWindow,
             Math.max(0, exemplars));
-    return new Options.Storage(Path.of(path), retention, maintenance, samples, history());
+    return new Options.Storage(Path.of(path), retention, samples, history());
   }
 
   private Options.History history() {
@@ -165,10 +149,8 @@ final class StorageFlags {
   }
 
   Options.Alerts alerts() {
-    ServerFlags.positive("alerts.gc-interval", gcInterval);
-    ServerFlags.positive("dispatch.maintenance-interval", dispatchMaintenance);
+
     return new Options.Alerts(
-        gcInterval,
         Math.max(0, maxAlerts),
         Math.max(0, perAlertname),
         Math.max(0, maxGroups),
@@ -177,7 +159,6 @@ final class StorageFlags {
             Math.max(0, maxNameBytes),
             Math.max(0, maxValueBytes),
             Math.max(0, maxAlertBytes)),
-        dispatchMaintenance,
         startDelay,
         Math.max(0, maxSilences),
         Math.max(0, maxSilenceBytes),

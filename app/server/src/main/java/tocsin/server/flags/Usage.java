@@ -29,9 +29,8 @@ final class Usage extends Help {
           "--cluster.peer",
           "--cluster.peer-name");
 
-  private static final String NO_EFFECT = "Accepted for compatibility with Alertmanager";
   private static final Comparator<String> SECTION_ORDER =
-      Comparator.<String, Boolean>comparing(NO_EFFECT::equals)
+      Comparator.<String, Boolean>comparing(InertFlags.HEADING::equals)
           .thenComparing(String.CASE_INSENSITIVE_ORDER);
 
   private static final IParamLabelRenderer DEFAULTS =
@@ -72,9 +71,7 @@ final class Usage extends Help {
   }
 
   private String heading(OptionSpec flag) {
-    if (flag.description()[0].startsWith("No effect")) {
-      return NO_EFFECT;
-    }
+
     for (var mixin : commandSpec().mixins().entrySet()) {
       if (mixin.getValue().optionsMap().containsKey(flag.longestName())) {
         return mixin.getKey();

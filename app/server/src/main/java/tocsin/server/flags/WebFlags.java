@@ -89,12 +89,6 @@ final class WebFlags {
               + " --web.listen-address applies.")
   boolean systemdSocket;
 
-  @Option(
-      names = "--web.ui-path",
-      paramLabel = "DIR",
-      description = "No effect: the web UI is built in.")
-  String uiPath = "";
-
   Options.Web options() {
 
     List<String> addresses = listen.isEmpty() ? List.of(":9093") : listen;

@@ -38,7 +38,7 @@ public final class ConfigMonitor implements Detector {
   private final WebSecurity security;
   private final CompletableFuture<Void> started = new CompletableFuture<>();
   private Optional<FileSnapshot> lastSaved = Optional.empty();
-  private Optional<String> lastErrors = Optional.empty();
+  private List<Problems.Problem> lastErrors = List.of();
 
   public ConfigMonitor(
       Options options, Reloader reloader, ConfigWarnings warnings, WebSecurity security) {
@@ -62,20 +62,21 @@ public final class ConfigMonitor implements Detector {
     WebSecurity.Status web = security.status();
     save(web);
     var found = new ArrayList<Problem>();
-    Optional<String> alerted =
-        options.alertsOnInvalidFiles() ? reloader.errors().or(web::errors) : Optional.empty();
-    invalid.check(now, alerted).ifPresent(found::add);
-    web.errors()
-        .ifPresent(errors ->
-            found.add(
-                new Problem(
-                    ProblemKind.RELOAD_FAILED,
-                    Labels.EMPTY,
-                    options.alertsOnInvalidFiles() ? Problem.State.QUIET : Problem.State.FIRING,
-                    "The web configuration is invalid",
-                    "The last valid one is in force. Correct "
-                        + LoadRecorder.errors(errors, Set.of())
-                        + ".")));
+    if (options.alertsOnInvalidFiles()) {
+      List<Problems.Problem> errors = reloader.errors();
+      invalid.check(now, errors.isEmpty() ? web.errors() : errors).ifPresent(found::add);
+    }
+    if (!web.errors().isEmpty()) {
+      found.add(
+          new Problem(
+              ProblemKind.RELOAD_FAILED,
+              Labels.EMPTY,
+              options.alertsOnInvalidFiles() ? Problem.State.QUIET : Problem.State.FIRING,
+              "The web configuration is invalid",
+              "The last valid one is in force. Correct "
+                  + LoadRecorder.errors(web.errors(), Set.of())
+                  + "."));
+    }
     var listed = new HashMap<Optional<Scope>, Integer>();
     for (FileWarnings.Warning warning :
         Stream.concat(web.warnings().stream().map(this::forViewers), warnings.current().stream())
@@ -93,20 +94,20 @@ public final class ConfigMonitor implements Detector {
   }
 
   /// A viewer must not learn which token is easy to guess.
-  private FileWarnings.Warning forViewers(String ofWeb) {
+  private FileWarnings.Warning forViewers(Problems.Problem ofWeb) {
     return new FileWarnings.Warning(
-        Problems.Problem.of(
-            security.requiresAuthentication()
-                ? "The web configuration has a likely mistake: "
-                    + LoadRecorder.errors(ofWeb, Set.of())
-                : ofWeb));
+        security.requiresAuthentication()
+            ? Problems.Problem.of(
+                "The web configuration has a likely mistake: "
+                    + LoadRecorder.errors(List.of(ofWeb), Set.of()))
+            : ofWeb);
   }
 
   private void save(WebSecurity.Status web) {
     if (web.inForce().isEmpty() && !web.errors().equals(lastErrors)) {
       LOG.atError()
-          .addKeyValue("err", web.errors().orElse(""))
-          .log("Only the last valid copy could start a member with this web" + " configuration");
+          .addKeyValue("err", Problems.lines(web.errors()))
+          .log("Only the last valid copy could start a member with this web configuration");
     }
     lastErrors = web.errors();
     if (!web.inForce().equals(lastSaved)) {

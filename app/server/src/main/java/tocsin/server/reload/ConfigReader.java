@@ -204,7 +204,7 @@ public final class ConfigReader {
                 globs,
                 () -> rules(globs, settings, problems),
                 problems)
-            .orElseThrow(() -> new StartException(problems.report().strip()));
+            .orElseThrow(() -> new StartException(problems.report().strip(), problems.all(), null));
     files.unmatched().stream()
         .filter(UnmatchedPattern::isSpare)
         .forEach(
@@ -240,7 +240,7 @@ public final class ConfigReader {
               path.toString(), Path.of(""), () -> Files.notExists(path) ? List.of() : List.of(path))
           .isEmpty();
     } catch (IOException e) {
-      throw new StartException("cannot read the configuration " + path + ": " + e, e);
+      throw unreadable(path, e);
     }
   }
 
@@ -342,8 +342,15 @@ public final class ConfigReader {
     try {
       return TextFiles.read(path);
     } catch (IOException e) {
-      throw new StartException(
-          "cannot read the configuration " + path + ": " + FileErrors.reason(e), e);
+      throw unreadable(path, e);
     }
+  }
+
+  private static StartException unreadable(Path path, IOException e) {
+    String reason = FileErrors.reason(e);
+    return new StartException(
+        "cannot read the configuration " + path + ": " + reason,
+        List.of(new Problems.Problem(path.toString(), 0, "", reason)),
+        e);
   }
 }

@@ -17,6 +17,7 @@ import tocsin.server.flags.Options;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.member.configuration.Configuration;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems.Problem;
 
 /// The [FileWarnings] on the configuration in force, and the warnings about flags. Thread-safe.
@@ -116,12 +117,15 @@ public final class ConfigWarnings {
     var warnings = new ArrayList<>(options.warnings().stream().map(Problem::of).toList());
     FileWarnings.ofScopes(config.scopes(), labelOfRoles).ifPresent(warnings::add);
     if (!options.web().otlpReceiver() && own.sets("otlp")) {
-      warnings.add(own.describe("otlp", "has no effect without --web.enable-otlp-receiver"));
+      warnings.add(
+          own.describe("otlp", Diagnostic.of("has no effect without --web.enable-otlp-receiver")));
     }
     for (String name : List.of("resend-delay", "for-outage-tolerance", "for-grace-period")) {
       String key = "evaluation." + name.replace('-', '_');
       if (!options.flags().getOrDefault("rules.alert." + name, "").isEmpty() && own.sets(key)) {
-        warnings.add(own.describe(key, "has no effect: --rules.alert." + name + " overrides it"));
+        warnings.add(
+            own.describe(
+                key, Diagnostic.of("has no effect: --rules.alert." + name + " overrides it")));
       }
     }
     return warnings;

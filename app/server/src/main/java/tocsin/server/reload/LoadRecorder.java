@@ -19,6 +19,7 @@ import tocsin.server.explain.LoadFailures.MissingRule;
 import tocsin.server.member.configuration.ActiveConfiguration;
 import tocsin.server.rulenames.RuleName;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// Records failed reloads and quarantined rule files in the history, for explanations.
 public final class LoadRecorder {
@@ -63,15 +64,14 @@ public final class LoadRecorder {
     record(quarantined());
   }
 
-  /// @param report one line for each error
-  void failed(String report) {
+  void failed(List<Problem> errors) {
     Set<Path> files = RuleFiles.find(reader.ruleGlobs(), new Problems());
     var failures = new ArrayList<>(quarantined());
     failures.addFirst(
         new Failure(
             Reason.RELOAD_FAILED,
             "the last reload failed, so the previous configuration is in force: "
-                + errors(report, files),
+                + errors(errors, files),
             missing(files)));
     record(failures);
   }
@@ -83,21 +83,20 @@ public final class LoadRecorder {
           return new Failure(
               Reason.FILE_QUARANTINED,
               "%s is quarantined, so %s: %s"
-                  .formatted(each.file(), each.inForce().text(), errors(each.reason(), file)),
+                  .formatted(each.file(), each.inForce().text(), errors(each.errors(), file)),
               missing(file));
         })
         .toList();
   }
 
   /// Viewers may read rules, but an error in another file could quote what they may not.
-  static String errors(String report, Set<Path> ruleFiles) {
-    return report
-        .lines()
-        .filter(line -> line.contains(": ") && !line.startsWith(" "))
-        .map(line ->
-            ruleFiles.stream().anyMatch(file -> line.startsWith(file + ":"))
-                ? line
-                : line.substring(0, line.indexOf(": ")) + " (see the log)")
+  static String errors(List<Problem> errors, Set<Path> ruleFiles) {
+    Set<String> readable = ruleFiles.stream().map(Path::toString).collect(Collectors.toSet());
+    return errors.stream()
+        .map(each ->
+            readable.contains(each.file())
+                ? each.toString().lines().findFirst().orElseThrow()
+                : (each.file().isEmpty() ? "the configuration" : each.place()) + " (see the log)")
         .distinct()
         .limit(MAX_ERRORS)
         .collect(Collectors.joining("; "));

@@ -6,7 +6,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -129,12 +128,12 @@ final class Quarantine {
             .map(Quarantined::since)
             .findFirst()
             .orElseGet(clock::instant);
-    String reason = errors.stream().map(Problem::toString).collect(Collectors.joining("\n"));
-    var entry = new Quarantined(name, since, inForce, reason);
+
+    var entry = new Quarantined(name, since, inForce, errors);
     LOG.atLevel(inForce == InForce.VALID_PART ? Level.WARN : Level.ERROR)
         .addKeyValue("file", name)
         .addKeyValue("lastGoodVersionRuns", entry.lastGoodRuns())
-        .addKeyValue("err", reason)
+        .addKeyValue("err", entry.reason())
         .log("A rule file has errors; {}", inForce.text());
     return entry;
   }

@@ -1,6 +1,7 @@
 package tocsin.server.reload;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +17,7 @@ import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.StartException;
 import tocsin.server.metrics.SelfScraping;
 import tocsin.server.storages.StoragesPart;
+import tocsin.yaml.Problems.Problem;
 
 /// Reloads the configuration. Everything that can fail is done before the member is changed.
 public final class Reloader implements ControlPages.Reloading {
@@ -31,7 +33,7 @@ public final class Reloader implements ControlPages.Reloading {
   private final ReentrantLock loading = new ReentrantLock();
   private final CountDownLatch started = new CountDownLatch(1);
   private volatile FileSnapshot inForce = new FileSnapshot();
-  private volatile Optional<String> errors = Optional.empty();
+  private volatile List<Problem> errors = List.of();
 
   /// The components outside the member that follow the configuration.
   public record Followers(
@@ -102,18 +104,18 @@ public final class Reloader implements ControlPages.Reloading {
       saved.replace(files);
       loadedFiles.loaded(files);
       loads.loaded();
-      errors = Optional.empty();
-      return errors;
+      errors = List.of();
+      return Optional.empty();
     } catch (StartException e) {
       String error = String.valueOf(e.getMessage());
       reader.refuse();
       loadedFiles.refused(files);
-      loads.failed(error);
+      loads.failed(e.problems());
       LOG.atError()
           .addKeyValue("err", error)
-          .log("Loading configuration file failed; the previous configuration stays" + " active");
-      errors = Optional.of(error);
-      return errors;
+          .log("Loading configuration file failed; the previous configuration stays active");
+      errors = e.problems();
+      return Optional.of(error);
     } finally {
       loading.unlock();
     }
@@ -137,7 +139,7 @@ public final class Reloader implements ControlPages.Reloading {
   }
 
   /// The errors of the last reload, if it failed.
-  Optional<String> errors() {
+  List<Problem> errors() {
     return errors;
   }
 

@@ -384,7 +384,8 @@ public final class StoragesPart {
           prometheusQuery,
           network,
           queries.language(),
-          memory.pool(MemoryUse.QUERIES));
+          memory.pool(MemoryUse.QUERIES),
+          () -> {});
     } finally {
       loading.unlock();
     }

@@ -39,7 +39,7 @@ class CommandLineReaderTest {
     assertThat(options.web().listen()).containsExactly(new HostPort("", 9093));
     assertThat(options.cluster().listen()).contains(new HostPort("0.0.0.0", 9094));
     assertThat(options.cluster().timing().peerTimeout()).isEqualTo(Duration.ofSeconds(15));
-    assertThat(options.alerts().gcInterval()).isEqualTo(Duration.ofMinutes(30));
+    assertThat(options.flags()).containsEntry("alerts.gc-interval", "30m");
   }
 
   @Test

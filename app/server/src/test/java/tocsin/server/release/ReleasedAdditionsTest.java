@@ -124,7 +124,7 @@ final class ReleasedAdditionsTest {
           var replication =
               SampleReplication.start(
                   store,
-                  new SampleReplication.Peers("fixture", none, none),
+                  new SampleReplication.Peers("fixture", none, none, false),
                   ReplicationSettings.withCopyRate(0),
                   InstantSource.fixed(fixture.stopped()),
                   new Random(1),

@@ -41,6 +41,7 @@ import tocsin.incident.IncidentSchema;
 import tocsin.labels.Labels;
 import tocsin.labels.MatchType;
 import tocsin.labels.Matcher;
+import tocsin.memory.MemoryBudget;
 import tocsin.nflog.LogKey;
 import tocsin.nflog.LogSchema;
 import tocsin.notify.Claim;
@@ -397,7 +398,11 @@ final class ReleasedDataTest {
     try (var target =
         LocalStore.open(StoreSettings.of(data.resolveSibling("target")), registry, new Random(1))) {
       var receiver =
-          new RemoteWriteReceiver(target, loop::now, new IngestMetrics(registry), new Metadata());
+          new RemoteWriteReceiver(
+              target,
+              loop::now,
+              new IngestMetrics(registry),
+              new Metadata(MemoryBudget.unlimited()));
       Transport transport =
           (_, _, body, _) -> {
             var snappy = new SnappyJavaDecompressor();

@@ -112,7 +112,8 @@ final class ResumedMember implements AutoCloseable {
             new StoredMap.NoPeers(name, List.of()),
             map -> copyOfLog(data.resolve("state").resolve(map)),
             MeshTiming.defaults(),
-            registry);
+            registry,
+            Optional.empty());
     this.pipeline =
         new AlertPipeline(
             new AlertPipeline.Dependencies(
@@ -212,7 +213,8 @@ final class ResumedMember implements AutoCloseable {
         receiver.labels(),
         receiver.integrations().stream()
             .map(each ->
-                new Integration(each.name(), each.index(), each.sendResolved(), new Provider()))
+                new Integration(
+                    each.name(), each.index(), each.sendResolved(), false, 0, new Provider()))
             .toList());
   }
 

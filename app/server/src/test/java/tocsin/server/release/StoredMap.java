@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import tocsin.durable.DiskThread;
 import tocsin.durable.DurableLog;
 import tocsin.loop.EventLoop;
@@ -28,7 +29,8 @@ final class StoredMap {
             new NoPeers("fixture", List.of()),
             logs,
             MeshTiming.defaults(),
-            new PrometheusRegistry())) {
+            new PrometheusRegistry(),
+            Optional.empty())) {
       var entries = new HashMap<K, V>();
       mesh.open(schema, loop).forEach(entries::put);
       return entries;

@@ -3,9 +3,10 @@ package tocsin.server.reload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
-import java.util.Optional;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import tocsin.yaml.Problems.Problem;
 
 class InvalidConfigTest {
   /// The seconds at which the alert fires, if the files are invalid in the given period.
@@ -17,8 +18,8 @@ class InvalidConfigTest {
                 .check(
                     Instant.ofEpochSecond(second),
                     second >= from && second < to
-                        ? Optional.of("a.yml:1: wrong")
-                        : Optional.empty())
+                        ? List.of(new Problem("a.yml", 1, "", "wrong"))
+                        : List.of())
                 .isPresent());
   }
 

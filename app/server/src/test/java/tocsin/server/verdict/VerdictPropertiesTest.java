@@ -211,7 +211,7 @@ final class VerdictPropertiesTest {
             EngineOptions.SERVER,
             Engine.Limits.SERVER,
             RuleTemplates::new);
-    new RuleReplay(loop, parts, TO, pipeline::put).advanceTo(TO);
+    new RuleReplay(loop, parts, _ -> parts.history(), TO, pipeline::put).advanceTo(TO);
     assertThat(first).isNotEmpty();
     return first;
   }

@@ -70,7 +70,7 @@ public record AlertReport(
     return causes().stream().map(each -> "; " + each.clause()).collect(Collectors.joining());
   }
 
-  private List<PathLine> causes() {
+  List<PathLine> causes() {
     return Verdicts.causes(cause(), path());
   }
 

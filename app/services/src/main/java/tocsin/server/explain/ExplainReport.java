@@ -44,6 +44,30 @@ public record ExplainReport(
   /// How long an alert that has ended is part of its rule's verdict.
   private static final Duration RECENT_ALERT = Duration.ofHours(1);
 
+  /// A verdict, with what it has said already.
+  ///
+  /// @param alert the one whose outcome it begins with
+  /// @param said the findings that it gives
+  private record Verdict(Cause cause, Optional<AlertReport> alert, List<PathLine> said) {
+    Verdict(Reason reason, String text) {
+      this(new Cause(reason, text), Optional.empty(), List.of());
+    }
+
+    /// One that gives the outcome of an alert with its causes.
+    static Verdict on(AlertReport alert, Reason reason, String text) {
+      return new Verdict(new Cause(reason, text), Optional.of(alert), alert.causes());
+    }
+
+    /// One that gives the outcome of an alert, and goes on with a clause of its own.
+    static Verdict after(AlertReport alert, String clause) {
+      return new Verdict(alert.cause().and(clause), Optional.of(alert), List.of());
+    }
+
+    Verdict and(String clause) {
+      return new Verdict(cause.and(clause), alert, said);
+    }
+  }
+
   /// The answer to a question about alerts.
   public ExplainReport(
       Instant at,
@@ -78,6 +102,11 @@ public record ExplainReport(
   /// alerts that have ended.
   public String verdict() {
     return cause().text();
+  }
+
+  /// Whether the verdict gives the outcome of an alert that has the same answer as these.
+  public boolean tells(List<AlertReport> story) {
+    return ofReceiver.isEmpty() && outcome().alert().filter(story::contains).isPresent();
   }
 
   /// The verdict on one of its alerts, which includes what its rule adds if it is the only one.
@@ -126,11 +155,12 @@ public record ExplainReport(
     if (ofReceiver.isPresent()) {
       return ofReceiver.get();
     }
-    Cause outcome = outcome();
-    Optional<String> sequence = sequence();
-    return sequence.isEmpty() || outcome.text().contains(sequence.get())
-        ? outcome
-        : outcome.and(sequence.get());
+    Verdict outcome = outcome();
+    return sequence()
+        .filter(clause -> outcome.said().stream().map(PathLine::clause).noneMatch(clause::equals))
+        .map(outcome::and)
+        .orElse(outcome)
+        .cause();
   }
 
   private Optional<String> sequence() {
@@ -166,7 +196,7 @@ public record ExplainReport(
         at, rules, named, dropped, unlisted, heartbeat, more, notes, warnings, suggestions);
   }
 
-  private Cause outcome() {
+  private Verdict outcome() {
     List<Cause> counted = counted();
     if (counted.size() > dropped) {
       return summarize(counted);
@@ -175,13 +205,13 @@ public record ExplainReport(
         rules.stream()
             .min(Comparator.comparing(RuleReport::isFormer).thenComparing(RuleReport::state));
     if (unlisted.isPresent() && rule.filter(found -> found.reason() != Reason.FIRING).isEmpty()) {
-      return new Cause(
+      return new Verdict(
           unlisted.get().reason(), "Probably rejected: " + asClause(unlisted.get().text()));
     }
     return rule.map(found -> withLead(ofRule(found), found))
-        .or(() -> heartbeat)
+        .or(() -> heartbeat.map(state -> new Verdict(state.reason(), state.text())))
         .orElseGet(() ->
-            new Cause(
+            new Verdict(
                 Reason.UNKNOWN,
                 "No matching alert or rule found"
                     + (suggestions.isEmpty()
@@ -189,20 +219,21 @@ public record ExplainReport(
                         : ". Did you mean " + String.join(" or ", suggestions) + "?")));
   }
 
-  private static Cause withLead(Cause cause, RuleReport rule) {
+  /// A rule that waits for a reload has that difference as its verdict.
+  private static Verdict withLead(Verdict verdict, RuleReport rule) {
     return rule.path().stream()
-        .filter(PathLine::leads)
-        .map(found -> asClause(found.text()))
-        .filter(text -> !cause.text().contains(text))
+        .filter(each -> each.leads() && !verdict.said().contains(each))
+        .filter(
+            each -> rule.reason() != Reason.NOT_RELOADED || each.kind() != PathLine.Kind.DIFFERENCE)
         .findFirst()
-        .map(cause::and)
-        .orElse(cause);
+        .map(lead -> verdict.and(asClause(lead.text())))
+        .orElse(verdict);
   }
 
-  private Cause ofRule(RuleReport rule) {
-    var own = new Cause(rule.reason(), rule.verdict());
+  private Verdict ofRule(RuleReport rule) {
+    var own = new Verdict(rule.reason(), rule.verdict());
     if (rule.reason() == Reason.FIRING) {
-      return new Cause(
+      return new Verdict(
           rule.reason(), rule.verdict() + ", but no matching alert reached Tocsin's own routing");
     }
     return alerts.stream()
@@ -212,27 +243,28 @@ public record ExplainReport(
             last.reason() == Reason.SENT
                 ? Optional.of(afterSent(own, last))
                 : (rule.reason() == Reason.CONDITION_FALSE
-                    ? Optional.of(last.cause().and("now " + asClause(rule.verdict())))
+                    ? Optional.of(Verdict.after(last, "now " + asClause(rule.verdict())))
                     : Optional.empty()))
         .orElse(own);
   }
 
   /// That the condition is false again says less than what became of the notifications.
-  private static Cause afterSent(Cause rule, AlertReport last) {
-    return rule.reason() == Reason.CONDITION_FALSE && last.weight().compareTo(Weight.DECISIVE) <= 0
-        ? new Cause(rule.reason(), last.verdict())
+  private static Verdict afterSent(Verdict rule, AlertReport last) {
+    return rule.cause().reason() == Reason.CONDITION_FALSE
+            && last.weight().compareTo(Weight.DECISIVE) <= 0
+        ? Verdict.on(last, Reason.CONDITION_FALSE, last.verdict())
         : rule.and("its last alert was " + asClause(last.outcome()));
   }
 
-  private Cause summarize(List<Cause> causes) {
+  private Verdict summarize(List<Cause> causes) {
     if (causes.size() == 1) {
       AlertReport only = inVerdict().getFirst();
       return rules.stream()
           .flatMap(rule -> rule.path().stream())
           .filter(PathLine::leads)
           .findFirst()
-          .map(found -> only.cause().and(asClause(found.text())))
-          .orElseGet(() -> new Cause(only.reason(), only.verdict()));
+          .map(found -> Verdict.after(only, asClause(found.text())))
+          .orElseGet(() -> Verdict.on(only, only.reason(), only.verdict()));
     }
     List<Map.Entry<Reason, Long>> counts = count(causes);
     String all = causes.size() + (more ? " listed alerts" : " alerts");
@@ -240,7 +272,8 @@ public record ExplainReport(
       AlertReport first =
           inVerdict().stream().min(Comparator.comparing(AlertReport::weight)).orElseThrow();
       boolean isOneStory = inVerdict().stream().map(AlertReport::story).distinct().count() == 1;
-      return new Cause(
+      return Verdict.on(
+          first,
           first.reason(),
           isOneStory
               ? "%s (all %s)%s".formatted(first.outcome(), all, first.clauses())
@@ -260,7 +293,7 @@ public record ExplainReport(
             .formatted(all, String.join(", ", parts.subList(0, parts.size() - 1)), parts.getLast());
     // The sequence says more than the timer that the newest alert waited for.
     boolean isExplained = sequence().isPresent() && Verdicts.stage(example.reason()) == Stage.GROUP;
-    return new Cause(
+    return new Verdict(
         example.reason(), isExplained ? tally : tally + " (" + asClause(example.text()) + ")");
   }
 

@@ -105,7 +105,9 @@ public record IncidentTimeline(List<Row> rows, List<String> warnings) {
             .map(Event.Kind::type)
             .toList());
     var search =
-        new HistorySearch(source, new Parameters(values, parameters.parser(), parameters.now()));
+        new HistorySearch(
+            source,
+            new Parameters(values, parameters.parser(), parameters.now(), parameters.titles()));
     var lines = new ArrayList<EventLine>();
     String cursor = "";
     do {

@@ -19,8 +19,21 @@ import tocsin.template.TimeZones;
 /// [IllegalArgumentException] with the parameter's name.
 ///
 /// @param parser parses one value of `filter`
+/// @param titles what errors call a parameter, if not by its name
 public record Parameters(
-    Map<String, List<String>> values, Function<String, List<Matcher>> parser, Instant now) {
+    Map<String, List<String>> values,
+    Function<String, List<Matcher>> parser,
+    Instant now,
+    Map<String, String> titles) {
+  public Parameters(
+      Map<String, List<String>> values, Function<String, List<Matcher>> parser, Instant now) {
+    this(values, parser, now, Map.of());
+  }
+
+  private String title(String name) {
+    return titles.getOrDefault(name, name);
+  }
+
   /// The first value, or the empty string.
   public String text(String name) {
     return all(name).stream().findFirst().orElse("");
@@ -41,7 +54,7 @@ public record Parameters(
     try {
       return all(name).stream().map(parse).toList();
     } catch (IllegalArgumentException | com.google.re2j.PatternSyntaxException e) {
-      throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
+      throw new IllegalArgumentException(title(name) + ": " + e.getMessage(), e);
     }
   }
 
@@ -83,7 +96,10 @@ public record Parameters(
       return TimeZones.of(text("timeZone"));
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "timeZone: expected a time zone such as Europe/Berlin, got \"" + text("timeZone") + "\"",
+          title("timeZone")
+              + ": expected a time zone such as Europe/Berlin, got \""
+              + text("timeZone")
+              + "\"",
           e);
     }
   }
@@ -99,7 +115,7 @@ public record Parameters(
 
   public void requireOrderedRange() {
     if (!time("since").orElse(Instant.MIN).isBefore(time("until").orElse(Instant.MAX))) {
-      throw new IllegalArgumentException("since: must be before until");
+      throw new IllegalArgumentException(title("since") + ": must be before " + title("until"));
     }
   }
 }

@@ -22,6 +22,7 @@ import tocsin.pipeline.DeliveryStatus;
 import tocsin.promql.eval.QueryException;
 import tocsin.reason.Reason;
 import tocsin.rules.AlertState;
+import tocsin.rules.EvaluationException;
 import tocsin.rules.LateData;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupMark;
@@ -130,7 +131,12 @@ record RuleDiagnosis(
         source.opaqueStorage(group.spec(), spec).isPresent()
             ? List.of()
             : source.mistakes(spec, input.groups());
-    outcome = withMistakes(outcome, mistakes);
+    Optional<Cause> decisive = decisive(outcome.state(), mistakes);
+    if (decisive.isPresent()) {
+      outcome = withMistake(outcome, decisive.get());
+    }
+    List<Cause> others =
+        mistakes.stream().filter(each -> !decisive.equals(Optional.of(each))).toList();
     String owner = isPast ? "" : group.owner().map(found -> hosts.apply(found.member())).orElse("");
     return new RuleReport(
         spec.name(),
@@ -141,7 +147,7 @@ record RuleDiagnosis(
         outcome.state(),
         outcome.reason(),
         outcome.verdict(),
-        notes(input, outcome, mistakes),
+        notes(input, outcome, others),
         path(input, outcome, isPast));
   }
 
@@ -174,38 +180,34 @@ record RuleDiagnosis(
         .flatMap(AlertState::delayedSince);
   }
 
-  /// Puts a mistake into the verdict if it is what leaves the rule in its state.
-  private static Outcome withMistakes(Outcome outcome, List<Cause> mistakes) {
+  /// The mistake that leaves the rule in its state, if there is one.
+  private static Optional<Cause> decisive(State state, List<Cause> mistakes) {
     Reason relevant =
-        switch (outcome.state()) {
+        switch (state) {
           case INACTIVE, NO_DATA -> Reason.CONDITION_FALSE;
           case PENDING -> Reason.PENDING_RESET;
           case FAILED, LATE, FIRING -> Reason.UNKNOWN;
         };
-    return mistakes.stream()
-        .filter(each -> each.reason() == relevant)
-        .findFirst()
-        .map(each ->
-            new Outcome(
-                outcome.state(),
-                relevant == Reason.CONDITION_FALSE ? Reason.RULE_MISTAKE : outcome.reason(),
-                outcome.verdict() + "; the rule has a mistake: " + each.text()))
-        .orElse(outcome);
+    return mistakes.stream().filter(each -> each.reason() == relevant).findFirst();
+  }
+
+  private static Outcome withMistake(Outcome outcome, Cause mistake) {
+    return new Outcome(
+        outcome.state(),
+        mistake.reason() == Reason.CONDITION_FALSE ? Reason.RULE_MISTAKE : outcome.reason(),
+        outcome.verdict() + "; the rule has a mistake: " + mistake.text());
   }
 
   private List<Cause> notes(InputDiagnosis input, Outcome outcome, List<Cause> mistakes) {
     var notes = new ArrayList<Cause>();
-    mistakes.stream()
-        .filter(each -> !outcome.verdict().contains(each.text()))
-        .forEach(each ->
-            notes.add(
-                new Cause(Reason.RULE_MISTAKE, spec.name() + " has a mistake: " + each.text())));
+    mistakes.forEach(each ->
+        notes.add(new Cause(Reason.RULE_MISTAKE, spec.name() + " has a mistake: " + each.text())));
     source.rejectedRules().stream()
         .filter(file -> file.name().equals(group.spec().file()))
         .forEach(file -> notes.add(new Cause(Reason.RELOAD_FAILED, file.clause())));
     if (outcome.state() != State.FIRING) {
       input.rejectedInput(group.spec(), expression(), onSeries()).stream()
-          .filter(cause -> !outcome.verdict().contains(cause.text()))
+          .filter(cause -> cause.reason() != outcome.reason())
           .forEach(cause -> notes.add(new Cause(cause.reason(), "Some " + cause.text())));
       blocked()
           .ifPresent(cause ->
@@ -587,7 +589,7 @@ record RuleDiagnosis(
   }
 
   private static Outcome failed(String error) {
-    return error.startsWith("exceeded limit of ")
+    return EvaluationException.isOverLimit(error)
         ? new Outcome(
             State.FAILED,
             Reason.RULE_LIMIT,

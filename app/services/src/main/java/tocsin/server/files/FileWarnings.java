@@ -19,6 +19,7 @@ import tocsin.pipeline.PipelineConfig;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.server.teams.CompiledDocument;
 import tocsin.server.teams.TeamConfigs;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems.Problem;
 
 /// The warnings about a configuration that has loaded. `check-config` prints them, and a member
@@ -80,8 +81,10 @@ public final class FileWarnings {
     return labelOfRoles
         .filter(label -> teams.enabled() && !label.equals(teams.label()))
         .map(label ->
-            "roles are scoped by the label %s, and teams by %s, so these roles have no limits or tenants; set scopes.label"
-                .formatted(label, teams.label()))
+            new Diagnostic(
+                "roles are scoped by the label %s, and teams by %s, so these roles have no limits or tenants"
+                    .formatted(label, teams.label()),
+                "set scopes.label"))
         .map(Problem::of);
   }
 
@@ -105,8 +108,9 @@ public final class FileWarnings {
           && groups.stream().map(storages::of).noneMatch(storage.name()::equals)) {
         warn(
             "storages[" + i + "].write",
-            "has no effect: no rule group reads this storage; set storage.rules or"
-                + " storage.groups");
+            new Diagnostic(
+                "has no effect: no rule group reads this storage",
+                "set storage.rules or storage.groups"));
       }
     }
   }
@@ -135,24 +139,29 @@ public final class FileWarnings {
       if (!reached.contains(name)) {
         warn(
             key,
-            "has no effect: no route, step or fallback leads to this receiver",
+            Diagnostic.of("has no effect: no route, step or fallback leads to this receiver"),
             reach.scopeOf(name));
       } else if (!reach.integrations(name).isEmpty()
           && !onCall.steps().getOrDefault(name, List.of()).isEmpty()) {
         warn(
             key + ".escalations",
-            "has no effect: no route names this receiver, and a step or fallback uses"
-                + " only its integrations",
+            Diagnostic.of(
+                "has no effect: no route names this receiver, and a step or fallback uses only its"
+                    + " integrations"),
             reach.scopeOf(name));
       }
     }
   }
 
   private void warn(String key, String message) {
+    warn(key, Diagnostic.of(message));
+  }
+
+  private void warn(String key, Diagnostic message) {
     warn(key, message, Optional.empty());
   }
 
-  private void warn(String key, String message, Optional<Scope> team) {
+  private void warn(String key, Diagnostic message, Optional<Scope> team) {
     warnings.add(
         new Warning(
             team.isPresent()

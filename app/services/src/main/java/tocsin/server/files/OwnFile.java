@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import tocsin.config.settings.Settings;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 import tocsin.yaml.YamlNode;
@@ -27,7 +28,7 @@ public record OwnFile(Optional<Path> path, String text, Settings settings) {
   }
 
   /// A message about a key such as `storage.groups[0]`, with its file and line.
-  public Problem describe(String key, String message) {
+  public Problem describe(String key, Diagnostic message) {
     return new Problem(path.map(Path::toString).orElse("tocsin.yml"), line(key), key, message);
   }
 

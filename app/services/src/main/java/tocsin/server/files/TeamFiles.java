@@ -16,6 +16,7 @@ import tocsin.files.TextFiles;
 import tocsin.labels.Scope;
 import tocsin.server.teams.TeamDocument;
 import tocsin.server.teams.TeamDocument.Kind;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 
 /// Reads the rule files and route files that `tocsin.yml` gives to teams.
@@ -64,7 +65,9 @@ public final class TeamFiles {
                 file.toString(),
                 0,
                 "",
-                "is listed for the team \"%s\" and elsewhere; list it once".formatted(team)));
+                new Diagnostic(
+                    "is listed for the team \"%s\" and elsewhere".formatted(team),
+                    "list it once")));
       }
     }
     return files;

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import tocsin.config.rules.RuleFiles;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
 
@@ -55,12 +56,12 @@ public record UnmatchedPattern(String pattern, boolean isSpare) {
 
   /// The warning.
   public Problem warning() {
-    String text = "no file matches " + pattern;
+    String correction = "";
     if (pattern.contains(",")) {
-      text += "; a comma does not separate patterns, so give each its own flag or item";
+      correction = "a comma does not separate patterns, so give each its own flag or item";
     } else if (!pattern.isEmpty() && Files.isDirectory(Path.of(pattern))) {
-      text += "; it is a folder, so add /*.yml";
+      correction = "it is a folder, so add /*.yml";
     }
-    return Problem.of(text);
+    return Problem.of(new Diagnostic("no file matches " + pattern, correction));
   }
 }

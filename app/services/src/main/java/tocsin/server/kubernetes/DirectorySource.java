@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,7 +209,9 @@ final class DirectorySource implements TeamSource {
     for (Rejection rejection : teams.inForce().rejections()) {
       ObjectDocument object = accepted.remove(rejection.id());
       if (object != null) {
-        rejected.add(new Rejected(object.object(), rejection.reason(), rejection.lastValidRuns()));
+        String reason =
+            rejection.errors().stream().map(Problem::text).collect(Collectors.joining("; "));
+        rejected.add(new Rejected(object.object(), reason, rejection.lastValidRuns()));
       }
     }
     var verdict =

@@ -8,6 +8,7 @@ import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.labels.Scope;
 import tocsin.server.teams.TeamDocument;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems.Problem;
 
 /// A Kubernetes object, converted to one of the server's formats.
@@ -71,18 +72,19 @@ public record ObjectDocument(
 
   private Problem describe(Problem inText) {
     String path = inText.field();
-    String message = inText.message();
+
     // A parser can quote any part of the value, also a short one.
-    String shown =
+    Diagnostic shown =
         secrets.containsKey(path)
-            ? "the value in the Secret is not valid: "
-                + message.replaceFirst("(?s)[\"'`].*", "<secret>")
-            : message;
+            ? Diagnostic.of(
+                "the value in the Secret is not valid: "
+                    + inText.message().replaceFirst("(?s)[\"'`].*", "<secret>"))
+            : inText.diagnostic();
     return new Problem(
         inText.file().isEmpty() ? "" : object.id(),
         0,
         path.isEmpty() ? "" : printable(field(path)),
-        printable(shown));
+        shown.rewritten(ObjectDocument::printable));
   }
 
   private static String printable(String text) {

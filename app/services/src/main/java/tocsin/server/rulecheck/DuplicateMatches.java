@@ -12,6 +12,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
 import tocsin.server.explain.LiveData;
+import tocsin.yaml.Diagnostic;
 
 /// Finds joins that succeed only because a condition leaves a side without series for now.
 record DuplicateMatches(LiveData data) {
@@ -52,8 +53,10 @@ record DuplicateMatches(LiveData data) {
         .findFirst()
         .map(each ->
             Mistake.DUPLICATE_MATCH.found(
-                "the evaluation will fail once its conditions hold, because %s can have %d series for %s where the join allows one; match on more labels, or %s"
-                    .formatted(print(side), each.getValue(), each.getKey(), remedy)));
+                new Diagnostic(
+                    "the evaluation will fail once its conditions hold, because %s can have %d series for %s where the join allows one"
+                        .formatted(print(side), each.getValue(), each.getKey()),
+                    "match on more labels, or %s".formatted(remedy))));
   }
 
   /// A metric with a series for each state has one that is 1, which `== 1` or `> 0` picks.

@@ -1,12 +1,15 @@
 package tocsin.server.rulecheck;
 
 import java.util.Optional;
+import tocsin.yaml.Diagnostic;
 
 /// What is known about the result of an expression without any data.
 ///
-/// @param why what makes the result unconditional; empty if it merely lacks a comparison
+/// @param why what makes the result unconditional; [#NO_REASON] if it merely lacks a comparison
 /// @param fixed the value of a series that is in every result, as that of `vector(0)` is
-record Estimate(Bounds bounds, Presence presence, String why, Optional<Bounds> fixed) {
+record Estimate(Bounds bounds, Presence presence, Diagnostic why, Optional<Bounds> fixed) {
+  static final Diagnostic NO_REASON = Diagnostic.of("");
+
   /// When there is a result, from the rarest to the most frequent.
   enum Presence {
     NEVER,
@@ -24,7 +27,7 @@ record Estimate(Bounds bounds, Presence presence, String why, Optional<Bounds> f
   }
 
   Estimate(Bounds bounds, Presence presence) {
-    this(bounds, presence, "", Optional.empty());
+    this(bounds, presence, NO_REASON, Optional.empty());
   }
 
   /// Other values, which exist whenever these do.
@@ -36,7 +39,7 @@ record Estimate(Bounds bounds, Presence presence, String why, Optional<Bounds> f
     return new Estimate(bounds, presence.atMost(limit), why, Optional.empty());
   }
 
-  Estimate because(String text) {
+  Estimate because(Diagnostic text) {
     return new Estimate(bounds, presence, text, fixed);
   }
 

@@ -14,12 +14,13 @@ import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
 import tocsin.server.explain.Expressions;
 import tocsin.server.rulecheck.Estimate.Presence;
+import tocsin.yaml.Diagnostic;
 
 /// Works out from the inside of an expression which values it can have, and when it has any.
 ///
 /// @param recorded the estimates for recorded metrics
 /// @param neverTrue receives the reason why a part of the expression can have no result
-record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
+record Estimator(Map<String, Estimate> recorded, Consumer<Diagnostic> neverTrue) {
   /// These are 0 or 1.
   private static final Set<String> FLAGS = Set.of("up", "probe_success");
 
@@ -115,7 +116,10 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     if (name.equals("vector")) {
       Bounds value = of(call.argument(0)).bounds();
       return new Estimate(
-          value, Presence.ALWAYS, "", Optional.of(value).filter(Bounds::isConstant));
+          value,
+          Presence.ALWAYS,
+          Estimate.NO_REASON,
+          Optional.of(value).filter(Bounds::isConstant));
     }
     if (call.type() == ValueType.SCALAR) {
       return new Estimate(Bounds.ANY, Presence.ALWAYS);
@@ -123,7 +127,10 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     if (name.equals("histogram_quantile")) {
       Optional<Expr> sum = KnownLabels.withoutBuckets(call.argument(1));
       if (sum.isPresent()) {
-        return never(call, print(sum.get()) + " drops the label le; keep it, as with sum by (le)");
+        return never(
+            call,
+            new Diagnostic(
+                print(sum.get()) + " drops the label le", "keep it, as with sum by (le)"));
       }
     }
     Estimate argument =
@@ -132,7 +139,7 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
       if (argument.presence() != Presence.ALWAYS) {
         return new Estimate(Bounds.of(1), Presence.CONDITIONAL);
       }
-      return never(call, print(call.argument(0)) + " always has a result");
+      return never(call, Diagnostic.of(print(call.argument(0)) + " always has a result"));
     }
     Estimate input = argument.atMost(Presence.WITH_INPUT);
     Bounds bounds = input.bounds();
@@ -175,7 +182,7 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     if (!binary.matching().written()
         && !left.bounds().may(Operator.EQL, right.bounds())
         && print(measured(binary.left())).equals(print(measured(binary.right())))) {
-      return never(binary, "no value meets both conditions");
+      return never(binary, Diagnostic.of("no value meets both conditions"));
     }
     return left.atMost(right.presence()).atMost(Presence.CONDITIONAL);
   }
@@ -197,11 +204,13 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
       return new Estimate(
           both.bounds(),
           Presence.ALWAYS,
-          "%s adds a series to every result, also while %s has series, because their labels differ"
-              .formatted(fallback, print(binary.left())),
+          Diagnostic.of(
+              "%s adds a series to every result, also while %s has series, because their labels differ"
+                  .formatted(fallback, print(binary.left()))),
           right.fixed());
     }
-    return both.because(fallback + " gives it a result at all times, and any result is an alert");
+    return both.because(
+        Diagnostic.of(fallback + " gives it a result at all times, and any result is an alert"));
   }
 
   /// Whether every series has labels besides its name. A recorded series may have none.
@@ -238,7 +247,9 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
           .with(Bounds.FRACTION)
           .measured()
           .because(
-              print(binary) + " gives 0 instead of no result while it is false; remove" + " bool");
+              new Diagnostic(
+                  print(binary) + " gives 0 instead of no result while it is false",
+                  "remove bool"));
     }
     if (paired.presence() == Presence.NEVER) {
       return paired;
@@ -250,7 +261,8 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
       // Comparing two constants is a way to turn a rule off.
       return value.fixed().isPresent() && !readsSeries(binary)
           ? paired.atMost(Presence.NEVER)
-          : never(binary, range(threshold, value, limit) + advice(threshold.measured()));
+          : never(
+              binary, new Diagnostic(range(threshold, value, limit), advice(threshold.measured())));
     }
     Estimate passing = paired.with(value.bounds().passing(operator, limit.bounds()));
     if (value.fixed().filter(fixed -> fixed.must(operator, limit.bounds())).isPresent()) {
@@ -260,7 +272,9 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
     if (value.bounds().union(Bounds.of(0)).must(operator, limit.bounds())) {
       return passing
           .measured()
-          .because(print(binary) + " is always true, because " + range(threshold, value, limit));
+          .because(
+              Diagnostic.of(
+                  print(binary) + " is always true, because " + range(threshold, value, limit)));
     }
     return passing.atMost(Presence.CONDITIONAL);
   }
@@ -275,13 +289,12 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
   private static String advice(Expr measured) {
     return switch (measured) {
       case Expr.Aggregate count when count.aggregator() == Aggregator.COUNT ->
-          "; it has no result without series, so use absent";
+          "it has no result without series, so use absent";
       case Expr.Call call when call.function().name().equals("count_over_time") ->
-          "; it has no result without samples, so use absent_over_time";
+          "it has no result without samples, so use absent_over_time";
       case Expr.Call call when Expressions.isAbsence(call) ->
-          "; it has no result while the series exist, so leave out the comparison";
-      case Expr.Binary ratio when Ratios.isFraction(ratio) ->
-          "; multiply it by 100 for a percentage";
+          "it has no result while the series exist, so leave out the comparison";
+      case Expr.Binary ratio when Ratios.isFraction(ratio) -> "multiply it by 100 for a percentage";
       default -> "";
     };
   }
@@ -314,11 +327,11 @@ record Estimator(Map<String, Estimate> recorded, Consumer<String> neverTrue) {
         binary.left().type() == ValueType.VECTOR && binary.right().type() == ValueType.VECTOR;
     return one.atMost(other.presence())
         .atMost(joins ? Presence.WITH_INPUT : Presence.ALWAYS)
-        .because(one.why().isEmpty() ? other.why() : one.why());
+        .because(one.why().equals(Estimate.NO_REASON) ? other.why() : one.why());
   }
 
-  private Estimate never(Expr condition, String why) {
-    neverTrue.accept(print(condition) + " is never true, because " + why);
+  private Estimate never(Expr condition, Diagnostic why) {
+    neverTrue.accept(why.after(print(condition) + " is never true, because "));
     return new Estimate(Bounds.ANY, Presence.NEVER);
   }
 }

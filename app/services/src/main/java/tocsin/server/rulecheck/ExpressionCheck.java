@@ -19,6 +19,7 @@ import tocsin.server.explain.JoinAnalysis;
 import tocsin.server.explain.LiveData;
 import tocsin.server.explain.RuleSource.Value;
 import tocsin.server.explain.SelectorAnalysis;
+import tocsin.yaml.Diagnostic;
 
 /// Checks the selectors, functions and joins of one expression.
 final class ExpressionCheck {
@@ -96,7 +97,7 @@ final class ExpressionCheck {
                   .removeIf(each -> each.cause().reason() == Reason.WINDOW_TOO_SHORT);
               findings.add(RuleMistake.error(cause));
             });
-        gauge(call).map(RuleMistake::error).ifPresent(findings::add);
+        gauge(call).ifPresent(findings::add);
       }
       case Expr other -> Expressions.operands(other).forEach(operand -> visit(operand, needed));
     }
@@ -168,7 +169,7 @@ final class ExpressionCheck {
   }
 
   /// Without a declared type, a series that falls at one sample in ten counts as a gauge.
-  private Optional<Cause> gauge(Expr.Call call) {
+  private Optional<RuleMistake> gauge(Expr.Call call) {
     if (!FOR_COUNTERS.contains(call.function().name())
         || !(call.argument(0) instanceof Expr.MatrixSelector range)) {
       return Optional.empty();
@@ -192,9 +193,13 @@ final class ExpressionCheck {
               : Optional.empty();
         })
         .map(fact ->
-            new Cause(
+            new RuleMistake(
+                true,
                 Reason.RATE_OF_GAUGE,
-                "%s, but %s takes each decrease for a counter reset; use deriv or delta"
-                    .formatted(fact, call.function().name())));
+                new Diagnostic(
+                    "%s, but %s takes each decrease for a counter reset"
+                        .formatted(fact, call.function().name()),
+                    "use deriv or delta"),
+                Optional.empty()));
   }
 }

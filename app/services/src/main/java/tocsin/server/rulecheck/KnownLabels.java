@@ -12,6 +12,7 @@ import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
 import tocsin.server.explain.Expressions;
+import tocsin.yaml.Diagnostic;
 
 /// What the text of an expression shows about the labels of its series.
 final class KnownLabels {
@@ -28,7 +29,7 @@ final class KnownLabels {
   private KnownLabels() {}
 
   /// Why no series of one side can match one of the other; empty if some can.
-  static Optional<String> conflict(Expr.Binary join) {
+  static Optional<Diagnostic> conflict(Expr.Binary join) {
     if (!isJoin(join)) {
       return Optional.empty();
     }
@@ -38,8 +39,10 @@ final class KnownLabels {
         if (other.name().equals(right.name())
             && (excludes(other, right) || excludes(right, other))) {
           return Optional.of(
-              "its sides are joined on the label %s, and require %s and %s; leave that label out with ignoring, on or sum"
-                  .formatted(right.name(), other, right));
+              new Diagnostic(
+                  "its sides are joined on the label %s, and require %s and %s"
+                      .formatted(right.name(), other, right),
+                  "leave that label out with ignoring, on or sum"));
         }
       }
     }

@@ -18,6 +18,7 @@ import tocsin.promql.ast.Operator;
 import tocsin.rules.RuleSpec;
 import tocsin.server.explain.Expressions;
 import tocsin.server.rulecheck.Estimate.Presence;
+import tocsin.yaml.Diagnostic;
 
 /// Finds the mistakes that show in the text of a rule, without any samples.
 public final class LogicCheck {
@@ -47,7 +48,7 @@ public final class LogicCheck {
                 .orElse(new Estimate(Bounds.ANY, Presence.CONDITIONAL));
         recorded.merge(
             rule.name(),
-            estimate.atMost(Presence.WITH_INPUT).because(""),
+            estimate.atMost(Presence.WITH_INPUT).because(Estimate.NO_REASON),
             (one, other) -> one.union(other).atMost(one.presence().atMost(other.presence())));
         if (expr.filter(LogicCheck::addsSeries).isPresent()) {
           sums.add(rule.name());
@@ -96,14 +97,15 @@ public final class LogicCheck {
   }
 
   private static RuleMistake alwaysFires(Estimate result) {
-    return Mistake.ALWAYS_FIRES.found(
-        "it fires %s: %s"
-            .formatted(
-                result.presence() == Presence.ALWAYS ? "all the time" : "whenever its input exists",
-                result.why().isEmpty()
-                    ? "a result that passes no comparison is an alert even if"
-                        + " its value is 0; add a threshold"
-                    : result.why()));
+    String when =
+        result.presence() == Presence.ALWAYS ? "all the time" : "whenever its input exists";
+    Diagnostic why =
+        result.why().equals(Estimate.NO_REASON)
+            ? new Diagnostic(
+                "a result that passes no comparison is an alert even if its value is 0",
+                "add a threshold")
+            : result.why();
+    return Mistake.ALWAYS_FIRES.found(why.after("it fires " + when + ": "));
   }
 
   private static Stream<RuleMistake> valuesInLabels(RuleSpec.Alerting rule) {
@@ -115,8 +117,10 @@ public final class LogicCheck {
         .filter(label -> TemplateLabels.printsValue(label.getValue()))
         .map(label ->
             Mistake.VALUE_IN_LABEL.found(
-                "the label %s contains the value, so each change of the value %s; make it an annotation"
-                    .formatted(label.getKey(), effect)));
+                new Diagnostic(
+                    "the label %s contains the value, so each change of the value %s"
+                        .formatted(label.getKey(), effect),
+                    "make it an annotation")));
   }
 
   private Optional<RuleMistake> rateOfSum(Expr expr) {
@@ -130,11 +134,10 @@ public final class LogicCheck {
     }
     return Optional.of(
         Mistake.RATE_OF_SUM.found(
-            "%s adds up series, so %s takes the restart or end of one for a reset of all; apply %s before the sum"
-                .formatted(
-                    metric(input).orElseGet(() -> print(input)),
-                    call.function().name(),
-                    call.function().name())));
+            new Diagnostic(
+                "%s adds up series, so %s takes the restart or end of one for a reset of all"
+                    .formatted(metric(input).orElseGet(() -> print(input)), call.function().name()),
+                "apply %s before the sum".formatted(call.function().name()))));
   }
 
   private static boolean addsSeries(Expr expr) {
@@ -169,8 +172,10 @@ public final class LogicCheck {
     return counter(threshold.measured()).stream()
         .map(counter ->
             Mistake.COUNTER_WITHOUT_RATE.found(
-                "%s is a counter, so the threshold applies to all that it has counted since its process started; use rate or increase"
-                    .formatted(counter)));
+                new Diagnostic(
+                    "%s is a counter, so the threshold applies to all that it has counted since its process started"
+                        .formatted(counter),
+                    "use rate or increase")));
   }
 
   /// A counter of an expression whose value comes from nothing but the totals of counters.

@@ -3,7 +3,7 @@ package tocsin.server.rulecheck;
 import java.util.Locale;
 import java.util.Optional;
 import tocsin.reason.Reason;
-import tocsin.server.explain.Cause;
+import tocsin.yaml.Diagnostic;
 
 /// A way in which a valid rule does not do what its author meant. Codes are stable.
 public enum Mistake {
@@ -32,7 +32,7 @@ public enum Mistake {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  RuleMistake found(String text) {
-    return new RuleMistake(false, new Cause(outcome, text), Optional.of(this));
+  RuleMistake found(Diagnostic diagnostic) {
+    return new RuleMistake(false, outcome, diagnostic, Optional.of(this));
   }
 }

@@ -335,7 +335,7 @@ public final class TeamConfigs {
         files.ifPresent(kept -> kept.write(document.id(), document.text()));
       }
     } else {
-      reject(compiled, Problems.lines(source.describe(document, objections)));
+      reject(compiled, source.describe(document, objections));
     }
   }
 
@@ -370,18 +370,18 @@ public final class TeamConfigs {
     return previous;
   }
 
-  private void reject(CompiledDocument compiled, String reason) {
+  private void reject(CompiledDocument compiled, List<Problem> errors) {
     TeamDocument document = compiled.document();
     Rejection before = rejections.get(document.id());
     boolean lastValidRuns = running.containsKey(document.id());
     Instant since = before == null ? clock.instant() : before.since();
     rejections.put(
-        document.id(), new Rejection(document, reason, since, lastValidRuns, compiled.groups()));
-    if (before == null || !before.reason().equals(reason)) {
+        document.id(), new Rejection(document, errors, since, lastValidRuns, compiled.groups()));
+    if (before == null || !before.errors().equals(errors)) {
       LOG.atError()
           .addKeyValue("document", document.id())
           .addKeyValue("lastValidVersionRuns", lastValidRuns)
-          .addKeyValue("err", reason)
+          .addKeyValue("err", Problems.lines(errors))
           .log("A team's configuration was rejected");
     }
   }

@@ -110,7 +110,8 @@ class RuleDiagnosisTest implements RuleSource {
                 List.of(rule),
                 Optional.of(NOW),
                 Duration.ZERO,
-                ticks));
+                ticks,
+                Optional.empty()));
     return RuleDiagnosis.select(
             this,
             groups,

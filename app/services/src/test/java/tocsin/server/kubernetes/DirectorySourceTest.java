@@ -103,7 +103,7 @@ class DirectorySourceTest {
         .matches(ObjectDirectory.Rejected::lastValidRuns)
         .extracting(ObjectDirectory.Rejected::reason)
         .asString()
-        .startsWith("PrometheusRule/shop/a: spec.groups[0].rules[0].expr: ");
+        .startsWith("spec.groups[0].rules[0].expr: ");
     start();
     assertThat(running()).containsExactly(ruleFile("up"), ruleFile("down"));
 

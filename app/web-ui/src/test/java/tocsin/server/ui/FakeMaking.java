@@ -36,7 +36,7 @@ public final class FakeMaking implements ReplayResource.ReplayFactory {
     var input =
         new Input(
             new MemorySeries(),
-            new Recording(noHistory(), Set.of("Always")),
+            new Recording(noHistory(), Set.of("Always"), false),
             range.from(),
             range.to(),
             range.night(),

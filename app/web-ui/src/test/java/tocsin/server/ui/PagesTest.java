@@ -370,7 +370,8 @@ class PagesTest {
         List.of(rule),
         Optional.of(NOW),
         Duration.ofMillis(3),
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   @Test
@@ -387,6 +388,7 @@ class PagesTest {
             3);
     var alert =
         new RuleAlert(
+            Labels.of("alertname", "Slow", "instance", "web-1"),
             Labels.of("alertname", "Slow", "instance", "web-1"),
             Labels.EMPTY,
             1.5,

@@ -18,6 +18,7 @@ import tocsin.rules.RuleSpec;
 import tocsin.server.cli.command.Finding;
 import tocsin.server.files.JoinedFiles;
 import tocsin.text.Spelling;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -88,7 +89,9 @@ final class RoutingLabels {
               add(
                   at,
                   "value-never-set",
-                  "no rule sets %s=\"%s\"; write \"%s\"".formatted(label, value, known)));
+                  new Diagnostic(
+                      "no rule sets %s=\"%s\"".formatted(label, value),
+                      "write \"%s\"".formatted(known))));
     } else if (!mentioned.contains(label)) {
       Spelling.nearest(label, set.keySet())
           .or(() ->
@@ -101,12 +104,16 @@ final class RoutingLabels {
                   ? Optional.of("add it to the rules, unless your targets have it")
                   : Optional.empty())
           .ifPresent(correction ->
-              add(at, "label-never-set", "no rule sets the label " + label + "; " + correction));
+              add(
+                  at,
+                  "label-never-set",
+                  new Diagnostic("no rule sets the label " + label, correction)));
     }
   }
 
-  private void add(YamlNode at, String code, String text) {
+  private void add(YamlNode at, String code, Diagnostic found) {
     findings.add(
-        Finding.of(at.file(), at.line(), Finding.Level.ADVISORY, code, at.path() + ": " + text));
+        Finding.of(
+            at.file(), at.line(), Finding.Level.ADVISORY, code, found.after(at.path() + ": ")));
   }
 }

@@ -203,8 +203,13 @@ public final class ApiServer implements AutoCloseable {
     return unauthorized.get();
   }
 
+  /// Records a 401 that another client of this server has got.
+  public void noteUnauthorized() {
+    unauthorized.set(true);
+  }
+
   /// How to log in, for a user who has got a 401.
-  public String loginAdvice() {
+  String loginAdvice() {
     String cause =
         settings.authorization() instanceof Authorization.None
             ? "needs credentials"

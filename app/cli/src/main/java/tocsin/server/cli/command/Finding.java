@@ -2,7 +2,7 @@ package tocsin.server.cli.command;
 
 import java.nio.file.Path;
 import java.util.Locale;
-import java.util.regex.Pattern;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Problems;
 
 /// One result of a check, whatever kind of file it is in.
@@ -12,7 +12,6 @@ import tocsin.yaml.Problems;
 /// @param correction empty if none is known
 public record Finding(
     String file, int line, Level level, String code, String message, String correction) {
-  private static final Pattern QUOTED = Pattern.compile("\"(?:\\\\.|[^\"\\\\])*+\"");
 
   /// From the most to the least severe.
   public enum Level {
@@ -37,27 +36,15 @@ public record Finding(
     }
   }
 
-  /// Tocsin's messages give the correction after their last semicolon. One between quotes is part
-  /// of the user's text.
-  public static Finding of(String file, int line, Level level, String code, String text) {
-    int cut =
-        QUOTED
-            .matcher(text)
-            .replaceAll(found -> "-".repeat(found.group().length()))
-            .lastIndexOf("; ");
-    return new Finding(
-        file,
-        line,
-        level,
-        code,
-        cut < 0 ? text : text.substring(0, cut),
-        cut < 0 ? "" : text.substring(cut + 2));
+  public static Finding of(String file, int line, Level level, String code, Diagnostic found) {
+    return new Finding(file, line, level, code, found.message(), found.correction());
   }
 
   /// A problem that is in no one file is attributed to `mainFile`.
   public static Finding of(Level level, Problems.Problem problem, Path mainFile) {
     String file = problem.file().isEmpty() ? mainFile.toString() : problem.file();
-    return of(file, problem.line(), level, level.code(), problem.text());
+    String field = problem.field().isEmpty() ? "" : problem.field() + ": ";
+    return of(file, problem.line(), level, level.code(), problem.diagnostic().after(field));
   }
 
   public static Finding of(Level level, Problems.Problem problem) {
@@ -70,6 +57,6 @@ public record Finding(
 
   /// The message with its correction.
   public String text() {
-    return correction.isEmpty() ? message : message + "; " + correction;
+    return new Diagnostic(message, correction).text();
   }
 }

@@ -14,6 +14,7 @@ import tocsin.rules.unittest.RuleTestFile;
 import tocsin.rules.unittest.TestFileReader;
 import tocsin.server.cli.routingtest.Scenario.Outage.Kind;
 import tocsin.server.cli.routingtest.Scenario.Period;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.YamlNode;
@@ -164,7 +165,8 @@ public final class TestFile {
     Duration from = fields.duration("from").orElse(Duration.ZERO);
     Duration end = fields.duration(endKey).orElse(from.plus(defaultLength));
     if (end.compareTo(from) <= 0) {
-      fields.problem(endKey, "must be after from; both count from the test's start");
+      fields.problem(
+          endKey, new Diagnostic("must be after from", "both count from the test's start"));
     }
     return new Period(from, end);
   }

@@ -105,7 +105,7 @@ final class LiveCheck {
                 each.rule().line(),
                 each.finding().isError() ? Finding.Level.ERROR : Finding.Level.WARNING,
                 each.finding().code(),
-                each.rule().name() + ": " + each.finding().cause().text()))
+                each.finding().diagnostic().after(each.rule().name() + ": ")))
         .toList();
   }
 
@@ -171,7 +171,8 @@ final class LiveCheck {
                     server.asStorage(),
                     server.network(),
                     ParserOptions.SERVER,
-                    Engine.Limits.SERVER.evaluations())
+                    Engine.Limits.SERVER.evaluations(),
+                    server::noteUnauthorized)
                 .in(language)
                 .expressionsOf(group),
             Instant.now()),

@@ -37,6 +37,7 @@ import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.source.SeriesSource;
 import tocsin.rules.RuleGroupSpec;
 import tocsin.rules.RuleSettings;
+import tocsin.server.cli.command.ApiServer;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.CommandFiles;
 import tocsin.server.cli.command.ConfigFiles;
@@ -389,15 +390,16 @@ public final class Replay implements Callable<Integer> {
         Baseline.report(
             input(start, end, original, tried, own, network), baseline, tried, progress::at);
     progress.done();
-    // A failed query is only a warning of the report, so the command itself does not fail.
-    if (report.after().warnings().stream().anyMatch(each -> each.contains("status 401"))) {
-      url.map(address -> globals.server(address).loginAdvice())
-          .ifPresent(globals.streams().err()::print);
+    int status =
+        conclude(
+            () -> ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)),
+            each -> each.render(report),
+            report.after().warnings());
+    // A failed query is only a warning of the report. A command that fails gets this advice anyway.
+    if (status == 0) {
+      globals.loginAdvice().forEach(globals.streams().err()::print);
     }
-    return conclude(
-        () -> ApiJson.MAPPER.valueToTree(ReplayReportResponse.of(report)),
-        each -> each.render(report),
-        report.after().warnings());
+    return status;
   }
 
   private Baseline baseline(Change changed, Settings own) {
@@ -473,7 +475,8 @@ public final class Replay implements Callable<Integer> {
                   Optional.empty(),
                   network,
                   options.parser(),
-                  limits.evaluations())
+                  limits.evaluations(),
+                  () -> url.map(globals::server).ifPresent(ApiServer::noteUnauthorized))
               .open(Stream.concat(original.groups().stream(), changed.groups().stream()).toList()),
           new Recording(
               EventStore.read(data.resolve("history")),

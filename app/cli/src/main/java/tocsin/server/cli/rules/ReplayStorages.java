@@ -40,13 +40,15 @@ import tocsin.storage.remote.Transport;
 /// @param onDisk gives the embedded store or a `folder` storage by its name
 /// @param prometheus the server of `--prometheus.url`
 /// @param memory limits the responses
+/// @param onUnauthorized runs when a storage responds with 401
 public record ReplayStorages(
     Storages storages,
     Function<String, SeriesSource> onDisk,
     Optional<Source.Query> prometheus,
     Network network,
     ParserOptions syntax,
-    MemoryPool memory) {
+    MemoryPool memory,
+    Runnable onUnauthorized) {
   /// The storage of each of `groups`.
   ///
   /// @throws IllegalArgumentException if an `http_config` is unusable
@@ -69,7 +71,7 @@ public record ReplayStorages(
 
   /// Its samples.
   public SeriesSource prometheusSamples() {
-    return server(prometheus.orElseThrow(), network, syntax, memory).history();
+    return server(prometheus.orElseThrow(), network, syntax, memory, onUnauthorized).history();
   }
 
   /// @param tenant present for a team's part of a multi-tenant storage
@@ -111,7 +113,11 @@ public record ReplayStorages(
   }
 
   static RemoteExpressions server(
-      Source.Query query, Network network, ParserOptions syntax, MemoryPool memory) {
+      Source.Query query,
+      Network network,
+      ParserOptions syntax,
+      MemoryPool memory,
+      Runnable onUnauthorized) {
     var settings =
         new QuerySettings(
             query.urls(),
@@ -119,13 +125,13 @@ public record ReplayStorages(
             query.acceptsPartial() ? PartialAnswers.ACCEPT : PartialAnswers.FAIL);
     return new RemoteExpressions(
         settings,
-        new ReplayTransport(new HttpSender(query.http(), network, memory)),
+        new ReplayTransport(new HttpSender(query.http(), network, memory), onUnauthorized),
         syntax,
         memory);
   }
 
   private SeriesSource query(Source.Query query, Key key) {
-    RemoteExpressions server = server(query, network, syntax, memory);
+    RemoteExpressions server = server(query, network, syntax, memory, onUnauthorized);
     if (key.opaque().isPresent()) {
       return (key.tenant().isPresent() ? server.withTenants() : server)
           .in(query.language())
@@ -138,7 +144,8 @@ public record ReplayStorages(
     var settings =
         new RemoteReadSource.Settings(
             read.urls(), read.timeout(), read.chunks(), read.sampleLimit());
-    Transport transport = new ReplayTransport(new HttpSender(read.http(), network, memory));
+    Transport transport =
+        new ReplayTransport(new HttpSender(read.http(), network, memory), onUnauthorized);
     return RemoteSource.of(
         new RemoteReadSource(
             settings, tenant.map(transport::forTenants).orElse(transport), InstantSource.system()),

@@ -17,12 +17,14 @@ final class ReplayTransport implements Transport {
   private static final int MAX_FAILURES = 8;
 
   private final HttpSender sender;
+  private final Runnable onUnauthorized;
   private final Map<String, Failures> byServer = new ConcurrentHashMap<>();
 
   private record Failures(int inARow, String reason) {}
 
-  ReplayTransport(HttpSender sender) {
+  ReplayTransport(HttpSender sender, Runnable onUnauthorized) {
     this.sender = sender;
+    this.onUnauthorized = onUnauthorized;
   }
 
   @Override
@@ -37,6 +39,9 @@ final class ReplayTransport implements Transport {
       HttpSender.Whole response =
           sender.query(new HttpSender.Request("POST", target, body, headers, timeout));
       int status = response.status();
+      if (status == 401) {
+        onUnauthorized.run();
+      }
       if (status / 100 == 2 || isAboutOneQuery(response)) {
         byServer.remove(server);
       } else {

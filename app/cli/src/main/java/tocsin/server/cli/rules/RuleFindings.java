@@ -14,6 +14,7 @@ import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.explain.Expressions;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.FlowYaml;
 import tocsin.yaml.Problems;
@@ -98,9 +99,9 @@ public final class RuleFindings {
                 rule.line(),
                 Level.ADVISORY,
                 "duplicate-rule",
-                rule.name()
-                    + ": an earlier rule has the same name and labels; give one of them another"
-                    + " label"));
+                new Diagnostic(
+                    rule.name() + ": an earlier rule has the same name and labels",
+                    "give one of them another label")));
       }
     }
     return findings;

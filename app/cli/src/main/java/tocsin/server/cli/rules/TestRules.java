@@ -144,7 +144,7 @@ public final class TestRules implements Callable<Integer> {
 
   private static List<Failure> whole(Path file, List<String> reasons, JunitReport report) {
     List<Failure> failures =
-        reasons.stream().map(text -> new Failure("", "    " + text, List.of())).toList();
+        reasons.stream().map(text -> new Failure("", text, List.of())).toList();
     report.add(file, "", failures);
     return failures;
   }
@@ -196,18 +196,11 @@ public final class TestRules implements Callable<Integer> {
     err.print("  FAILED:\n");
     for (Failure failure : failures) {
       boolean briefly = diff && !failure.difference().isEmpty();
-      String text = failure.text();
-      err.print((briefly ? text.substring(0, firstLine(text)) : text) + "\n");
+
+      err.print((briefly ? failure.heading() : failure.text()) + "\n");
       failure.difference().forEach(line -> err.print("        " + line + "\n"));
       err.print("\n");
     }
     return false;
-  }
-
-  /// The end of the line that names what failed.
-  private static int firstLine(String text) {
-    int name = text.startsWith("    name: ") ? text.indexOf('\n') + 1 : 0;
-    int end = text.indexOf('\n', name);
-    return end < 0 ? text.length() : end;
   }
 }

@@ -20,6 +20,7 @@ import tocsin.server.cli.command.Finding;
 import tocsin.server.cli.command.FindingFormat;
 import tocsin.server.cli.command.Streams;
 import tocsin.server.cli.output.Json;
+import tocsin.yaml.Diagnostic;
 
 class CheckFilesTest {
   private static final String ROUTES =
@@ -222,7 +223,9 @@ class CheckFilesTest {
 
   @Test
   void anAnnotationStaysOneCommand() {
-    var finding = Finding.of("a,b.yml", 3, Finding.Level.ADVISORY, "code", "100%\n::error::forged");
+    var finding =
+        Finding.of(
+            "a,b.yml", 3, Finding.Level.ADVISORY, "code", Diagnostic.of("100%\n::error::forged"));
     assertThat(FindingFormat.GITHUB.render(List.of(finding)))
         .isEqualTo(
             "::notice file=a%2Cb.yml,line=3,title=code::a,b.yml:3: 100%25%0A::error::forged\n");

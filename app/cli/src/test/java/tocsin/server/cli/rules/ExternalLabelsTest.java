@@ -263,7 +263,9 @@ final class ExternalLabelsTest {
     var alerts = new ArrayList<Alert>();
     Instant start = Instant.ofEpochSecond(600);
     Instant end = start.plusSeconds(60L * minutes);
-    new RuleReplay(new VirtualLoop(start), dependencies, end, alerts::addAll).advanceTo(end);
+    new RuleReplay(
+            new VirtualLoop(start), dependencies, _ -> dependencies.history(), end, alerts::addAll)
+        .advanceTo(end);
     return alerts;
   }
 

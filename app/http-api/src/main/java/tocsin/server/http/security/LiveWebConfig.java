@@ -41,8 +41,8 @@ public final class LiveWebConfig implements WebSecurity {
   private final AtomicReference<Snapshot> snapshot;
   private final Optional<LiveTls> tls;
   private final String externalUrl;
-  private final AtomicReference<String> fileError = new AtomicReference<>("");
-  private final AtomicReference<String> tlsError = new AtomicReference<>("");
+  private final AtomicReference<List<Problem>> fileError = new AtomicReference<>(List.of());
+  private final AtomicReference<List<Problem>> tlsError = new AtomicReference<>(List.of());
 
   private volatile Consumer<String> scopeWatcher = _ -> {};
 
@@ -60,7 +60,7 @@ public final class LiveWebConfig implements WebSecurity {
   }
 
   /// A file that a start has been found to accept.
-  private record Startable(FileSnapshot content, List<String> warnings) {}
+  private record Startable(FileSnapshot content, List<Problem> warnings) {}
 
   private LiveWebConfig(
       Path file,
@@ -112,8 +112,8 @@ public final class LiveWebConfig implements WebSecurity {
     if (fileVersion.equals(previous.fileVersion())) {
       return previous.config();
     }
+    var problems = new Problems();
     try {
-      var problems = new Problems();
       var content = new FileSnapshot();
       WebConfig config =
           content.call(() -> WebConfigFile.reload(file, inEffect(previous.config()), problems));
@@ -128,7 +128,7 @@ public final class LiveWebConfig implements WebSecurity {
       snapshot.compareAndSet(
           previous,
           new Snapshot(fileVersion, previous.config(), previous.content(), asksToRestrict));
-      reportError(fileError, String.valueOf(e.getMessage()));
+      reportError(fileError, errors(problems, e));
       return previous.config();
     }
   }
@@ -149,14 +149,16 @@ public final class LiveWebConfig implements WebSecurity {
   private void logReload(WebConfig now) {
     clearError(fileError);
     LOG.atInfo().addKeyValue("file", file).log("Web configuration reloaded");
-    needsRestart(now).map(Problem::of).ifPresent(LiveWebConfig::warn);
+    needsRestart(now).ifPresent(LiveWebConfig::warn);
   }
 
-  private Optional<String> needsRestart(WebConfig wanted) {
+  private Optional<Problem> needsRestart(WebConfig wanted) {
     boolean differs =
         tls.isPresent() != wanted.tls().isPresent() || (tls.isPresent() && http2 != wanted.http2());
     return differs
-        ? Optional.of(file + ": turning TLS or HTTP/2 on or off requires a restart")
+        ? Optional.of(
+            new Problem(
+                file.toString(), 0, "", "turning TLS or HTTP/2 on or off requires a restart"))
         : Optional.empty();
   }
 
@@ -164,51 +166,53 @@ public final class LiveWebConfig implements WebSecurity {
   public Status status() {
     WebConfig config = config();
     var _ = tls.map(this::refreshed);
-    Optional<String> errors =
-        Optional.of(fileError.get())
-            .filter(text -> !text.isEmpty())
-            .or(() ->
-                Optional.of(tlsError.get())
-                    .filter(text -> !text.isEmpty())
-                    .map(text -> file + ": " + text));
+    List<Problem> ofFile = fileError.get();
+    List<Problem> errors = ofFile.isEmpty() ? tlsError.get() : ofFile;
+    var problems = new Problems();
     try {
-      Startable valid = asAtStart(snapshot.get().content());
+      Startable valid = asAtStart(snapshot.get().content(), problems);
       return new Status(
           Optional.of(valid.content()),
           errors,
           Stream.concat(valid.warnings().stream(), needsRestart(config).stream()).toList());
     } catch (IllegalArgumentException e) {
       return new Status(
-          Optional.empty(), errors.or(() -> Optional.ofNullable(e.getMessage())), List.of());
+          Optional.empty(), errors.isEmpty() ? errors(problems, e) : errors, List.of());
     }
+  }
+
+  /// A reader that has reported no error could not open the file.
+  private List<Problem> errors(Problems reported, Exception refusal) {
+    return reported.isEmpty()
+        ? List.of(new Problem(file.toString(), 0, "", String.valueOf(refusal.getMessage())))
+        : reported.all();
   }
 
   /// A reload does not open the secret files, so that one missing token does not keep another from
   /// being revoked.
-  private Startable asAtStart(FileSnapshot content) {
+  private Startable asAtStart(FileSnapshot content, Problems problems) {
     if (startable.filter(known -> known.content().equals(content)).isEmpty()) {
-      var problems = new Problems();
       var _ = content.call(() -> LoadedWebConfig.load(file, problems));
       // The Prometheus Operator gives every installation an empty file.
       boolean isEmpty = content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
-      List<String> warnings = problems.warnings().stream().map(Problem::toString).toList();
-      startable = Optional.of(new Startable(content, isEmpty ? List.of() : warnings));
+
+      startable = Optional.of(new Startable(content, isEmpty ? List.of() : problems.warnings()));
     }
     return startable.orElseThrow();
   }
 
-  private void reportError(AtomicReference<String> lastError, String problem) {
+  private void reportError(AtomicReference<List<Problem>> lastError, List<Problem> errors) {
     metrics.reloaded(false);
-    if (!lastError.getAndSet(problem).equals(problem)) {
+    if (!lastError.getAndSet(errors).equals(errors)) {
       LOG.atError()
           .addKeyValue("file", file)
-          .addKeyValue("err", problem)
+          .addKeyValue("err", Problems.lines(errors))
           .log("Reloading the web configuration failed; the previous one stays active");
     }
   }
 
-  private void clearError(AtomicReference<String> lastError) {
-    lastError.set("");
+  private void clearError(AtomicReference<List<Problem>> lastError) {
+    lastError.set(List.of());
     metrics.reloaded(fileError.get().isEmpty() && tlsError.get().isEmpty());
   }
 
@@ -219,7 +223,8 @@ public final class LiveWebConfig implements WebSecurity {
         clearError(tlsError);
       }
     } catch (GeneralSecurityException e) {
-      reportError(tlsError, "tls_server_config: " + e.getMessage());
+      String cause = String.valueOf(e.getMessage());
+      reportError(tlsError, List.of(new Problem(file.toString(), 0, "tls_server_config", cause)));
     }
     return live;
   }

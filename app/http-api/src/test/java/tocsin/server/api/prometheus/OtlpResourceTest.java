@@ -44,7 +44,7 @@ final class OtlpResourceTest {
             Instant::now,
             () -> OtlpTranslation.DEFAULT,
             new OtlpMetrics(metrics),
-            new Metadata());
+            new Metadata(MemoryBudget.unlimited()));
     resource =
         new OtlpResource(
             Optional.of(receiver), new MessageMemory(MemoryBudget.unlimited(), metrics));

@@ -55,7 +55,8 @@ final class RulesResourceTest {
         specs.stream().map(RulesResourceTest::view).toList(),
         Optional.empty(),
         Duration.ZERO,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 
   private static RuleView view(RuleSpec spec) {
@@ -68,7 +69,8 @@ final class RulesResourceTest {
         Optional.empty(),
         Duration.ZERO,
         List.of(),
-        RuleGroupView.History.NONE);
+        RuleGroupView.History.NONE,
+        Optional.empty());
   }
 
   private static SequencedMap<String, String> team(String name) {
@@ -219,7 +221,8 @@ final class RulesResourceTest {
                     new RuleGroupView.History(
                         rule instanceof RuleSpec.Recording ? List.of(here) : List.of(),
                         false,
-                        Optional.empty())))
+                        Optional.empty()),
+                    Optional.empty()))
             .toList();
     var mapper = new ObjectMapper();
     var text = new StringWriter();
@@ -227,7 +230,13 @@ final class RulesResourceTest {
       RuleWriter.group(
           json,
           new RuleGroupView(
-              spec, Duration.ofSeconds(5), rules, Optional.of(slot), Duration.ZERO, List.of(tick)),
+              spec,
+              Duration.ofSeconds(5),
+              rules,
+              Optional.of(slot),
+              Duration.ZERO,
+              List.of(tick),
+              Optional.empty()),
           false);
     }
     JsonNode group = mapper.readTree(text.toString());

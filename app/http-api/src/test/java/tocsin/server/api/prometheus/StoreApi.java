@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import tocsin.labels.Labels;
+import tocsin.memory.MemoryBudget;
 import tocsin.promql.eval.Engine;
 import tocsin.promql.eval.EngineMetrics;
 import tocsin.promql.eval.EngineOptions;
@@ -48,7 +49,7 @@ final class StoreApi implements AutoCloseable {
                 conventions,
                 queries.instantHandler(),
                 queries.rangeHandler(),
-                new SeriesResource(store, Parser::selector, new Metadata()),
+                new SeriesResource(store, Parser::selector, new Metadata(MemoryBudget.unlimited())),
                 new ExemplarsResource(store, text -> Parser.parse(text, options.parser()))),
             metrics);
   }

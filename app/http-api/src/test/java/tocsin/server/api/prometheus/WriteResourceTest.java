@@ -61,7 +61,10 @@ class WriteResourceTest {
     store = LocalStore.open(StoreSettings.of(folder), metrics, new Random(1));
     var receiver =
         new RemoteWriteReceiver(
-            store, () -> Instant.ofEpochSecond(1), new IngestMetrics(metrics), new Metadata());
+            store,
+            () -> Instant.ofEpochSecond(1),
+            new IngestMetrics(metrics),
+            new Metadata(MemoryBudget.unlimited()));
     resource = new WriteResource(receiver, new MessageMemory(MemoryBudget.unlimited(), metrics));
   }
 

@@ -66,6 +66,7 @@ class EvaluationsResourceTest {
             List.of(rule),
             Optional.of(NOW),
             Duration.ZERO,
-            List.of()));
+            List.of(),
+            Optional.empty()));
   }
 }

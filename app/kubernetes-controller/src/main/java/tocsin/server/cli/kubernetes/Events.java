@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import tocsin.server.cli.output.Json;
 import tocsin.server.kubernetes.ObjectDirectory.Rejected;
 import tocsin.server.kubernetes.ObjectRef;
@@ -102,18 +101,12 @@ final class Events {
   }
 
   private static String message(Rejected rejected) {
-    String prefix = rejected.object().id() + ": ";
-    String reasons =
-        rejected
-            .reason()
-            .lines()
-            .map(line -> line.startsWith(prefix) ? line.substring(prefix.length()) : line)
-            .collect(Collectors.joining("; "));
+
     return Ascii.truncate(
         (rejected.lastValidRuns()
                 ? "Rejected; the last valid version stays in force: "
                 : "Rejected: ")
-            + reasons,
+            + rejected.reason(),
         MAX_MESSAGE_LENGTH,
         "...");
   }

@@ -1,15 +1,17 @@
 package tocsin.server.cli.kubernetes;
 
+import static java.util.function.Predicate.not;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Finding;
@@ -17,6 +19,7 @@ import tocsin.server.cli.command.Finding.Level;
 import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.ManifestChecker;
 import tocsin.server.cli.config.ServerFindings;
+import tocsin.server.kubernetes.ObjectDocument;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
@@ -34,22 +37,33 @@ public final class ManifestFindings implements ManifestChecker {
       receivers: [{name: none}]
       """;
 
-  /// The name of the object and the path of the field, with which a message begins.
-  private static final Pattern PLACE = Pattern.compile("\\w+/[^/]+/([^:\\s]+):? *(spec[^:\\s]*)?");
-
   @Override
   public List<Finding> check(Globals globals, Path file, Optional<Path> routing) {
     List<YamlNode> documents =
         YamlReader.read(file.toString(), ConfigFiles.text(file), _ -> true, new Problems());
     var findings = new ArrayList<Finding>();
-    BiConsumer<Level, List<Problem>> add =
-        (level, found) ->
-            found.stream()
-                .map(Problem::toString)
-                .forEach(text ->
-                    findings.add(
-                        Finding.of(
-                            file.toString(), line(documents, text), level, level.code(), text)));
+    Function<Level, BiConsumer<ObjectDocument, List<Problem>>> add =
+        level ->
+            (object, found) -> {
+              for (Problem each : found) {
+                String place =
+                    Stream.of(each.file(), each.field())
+                        .filter(not(String::isEmpty))
+                        .map(part -> part + ": ")
+                        .collect(Collectors.joining());
+                int line =
+                    each.file().isEmpty()
+                        ? 0
+                        : line(documents, object.object().name(), each.field());
+                findings.add(
+                    Finding.of(
+                        file.toString(),
+                        line,
+                        level,
+                        level.code(),
+                        each.diagnostic().after(place)));
+              }
+            };
     var problems = new Problems();
     var check = new ManifestCheck();
     try {
@@ -60,26 +74,22 @@ public final class ManifestFindings implements ManifestChecker {
               false),
           ConfigFiles.read(
               routing.orElse(file), routing.map(ConfigFiles::text).orElse(ANY_SERVER), problems),
-          (_, advisories) -> add.accept(Level.ADVISORY, advisories),
-          (_, errors) -> add.accept(Level.ERROR, errors));
+          add.apply(Level.ADVISORY),
+          add.apply(Level.ERROR));
     } catch (CommandException | IOException e) {
       findings.addAll(ServerFindings.ofRefusal(e, problems, file));
     }
     return findings;
   }
 
-  private static int line(List<YamlNode> documents, String message) {
-    Matcher place = PLACE.matcher(message);
-    if (!place.lookingAt()) {
-      return 0;
-    }
+  private static int line(List<YamlNode> documents, String name, String field) {
     return documents.stream()
         .filter(document ->
             Fields.of(document, new Problems())
                 .fields("metadata")
-                .filter(metadata -> metadata.text("name", "").equals(place.group(1)))
+                .filter(metadata -> metadata.text("name", "").equals(name))
                 .isPresent())
-        .mapToInt(document -> document.lineOf(Objects.requireNonNullElse(place.group(2), "spec")))
+        .mapToInt(document -> document.lineOf(field.startsWith("spec") ? field : "spec"))
         .findFirst()
         .orElse(0);
   }

@@ -232,12 +232,9 @@ class SyncTest {
   void allMembersTogetherRecordOneEventForEachReason() throws IOException {
     var object = sync().documents().getLast().object();
     var directory = new ObjectDirectory(folder);
-    directory.write(
-        new Verdict(List.of(), List.of(new Rejected(object, object.id() + ": spec: wrong", true))));
+    directory.write(new Verdict(List.of(), List.of(new Rejected(object, "spec: wrong", true))));
     sync();
-    directory.write(
-        new Verdict(
-            List.of(), List.of(new Rejected(object, object.id() + ": spec: wrong", false))));
+    directory.write(new Verdict(List.of(), List.of(new Rejected(object, "spec: wrong", false))));
     assertThat(run().err()).isEmpty();
     assertThat(events.values())
         .singleElement()

@@ -58,8 +58,7 @@ public final class MeshPart {
   /// The capability of members that take the trace context of alerts while their tracing is on.
   public static final String TRACE_CONTEXT = "trace-context";
 
-  /// The capability of members that need no settings for a source's replica and external labels.
-  /// That changes series and alerts, so it takes effect when all members have it.
+  /// The channel on which members tell each other the targets of Prometheus replicas.
   public static final String SOURCE_DEFAULTS = "source-defaults";
 
   private static final Duration MISSING_AFTER = ClusterTiming.DEFAULT.syncTimeout();
@@ -79,7 +78,6 @@ public final class MeshPart {
   private final ClockProblems clocks;
   private final PeersLacking withoutOwnHosts;
   private final PeersLacking withoutTenantGroups;
-  private final PeersLacking withoutSourceDefaults;
 
   private final PeersLacking withoutEventRecords;
   private volatile boolean settled;
@@ -97,12 +95,15 @@ public final class MeshPart {
         environment.opened(
             "mesh",
             new Mesh(
-                links, logs, MeshTiming.defaults(), environment.registry(), environment.clock()));
+                links,
+                logs,
+                MeshTiming.defaults(),
+                environment.registry(),
+                Optional.of(environment.clock())));
     clocks = new ClockProblems(environment.clock());
     mesh.whenInformed(clocks::logChanges);
     withoutOwnHosts = lacking(OWN_HOSTS);
     withoutTenantGroups = lacking(TENANT_GROUPS);
-    withoutSourceDefaults = lacking(SOURCE_DEFAULTS);
 
     withoutEventRecords = lacking(EVENT_RECORDS);
     settled = !expectsPeers();
@@ -264,11 +265,6 @@ public final class MeshPart {
   /// Whether the rules of every live peer know the `instance` of a standby's own host. Thread-safe.
   public boolean peersKnowOwnHosts() {
     return withoutOwnHosts.among(peerNames()).isEmpty();
-  }
-
-  /// Whether no live peer is known to lack [#SOURCE_DEFAULTS]. Thread-safe.
-  public boolean peersHaveSourceDefaults() {
-    return withoutSourceDefaults.among(peerNames()).isEmpty();
   }
 
   /// Whether every live peer has the map `events`.

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -60,13 +59,11 @@ public final class RoutedStorages {
   /// Starts with the embedded store alone.
   ///
   /// @param own the current `tocsin.yml`
-  /// @param ignoresConstantLabels whether all members do, so that their results are the same
   public RoutedStorages(
       StorePart store,
       QueryPart queries,
       Supplier<Settings> own,
       String externalUrl,
-      BooleanSupplier ignoresConstantLabels,
       InstantSource clock) {
     this.own = own;
     this.late = new LateArrivals(clock);
@@ -77,9 +74,7 @@ public final class RoutedStorages {
             samples,
             () ->
                 new ConstantLabelFinder.Settings(
-                    ignoresConstantLabels.getAsBoolean(),
-                    own.get().externalLabels(),
-                    recordedOn(Storages.LOCAL)));
+                    own.get().externalLabels(), recordedOn(Storages.LOCAL)));
     Engine engine = queries.forRules(samples).ignoring(constants);
     embedded =
         new Served(

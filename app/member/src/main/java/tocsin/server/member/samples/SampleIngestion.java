@@ -64,7 +64,6 @@ public final class SampleIngestion implements SampleCoverage {
         new HaTracker.Peers(
             mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK),
             () -> settled,
-            mesh::peersHaveSourceDefaults,
             mesh::peersKnowOwnHosts);
     pairs =
         loop.ask(() ->

@@ -10,6 +10,8 @@ import tocsin.labels.Scope;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleMemberView;
+import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 /// The state of the rule groups in a scope. The server's own groups are no team's.
 public final class RuleService {
@@ -27,8 +29,12 @@ public final class RuleService {
   /// A rule file with errors.
   ///
   /// @param since when they were first found
-  /// @param reason one line for each problem
-  public record Quarantined(String file, Instant since, InForce inForce, String reason) {
+  public record Quarantined(String file, Instant since, InForce inForce, List<Problem> errors) {
+    /// One line for each error.
+    public String reason() {
+      return Problems.lines(errors);
+    }
+
     /// Whether rules of its last valid version are still evaluated.
     public boolean lastGoodRuns() {
       return inForce == InForce.LAST_VALID || inForce == InForce.VALID_PART_AND_LAST_VALID;
@@ -36,7 +42,7 @@ public final class RuleService {
 
     /// The same as a sentence.
     public String message() {
-      return file + " has errors since " + since + "; " + inForce.text() + ": " + reason;
+      return file + " has errors since " + since + "; " + inForce.text() + ": " + reason();
     }
   }
 

@@ -160,7 +160,8 @@ final class Sides implements LocalRules {
   }
 
   RuleAlert alert(Labels labels, AlertState state) {
-    return new RuleAlert(labels, Labels.EMPTY, 1, Optional.of(state), Optional.empty(), now);
+    return new RuleAlert(
+        labels, labels, Labels.EMPTY, 1, Optional.of(state), Optional.empty(), now);
   }
 
   void fireThere(Labels labels) {
@@ -258,7 +259,8 @@ final class Sides implements LocalRules {
                         .filter(alert ->
                             spec.scope().map(scope -> scope.contains(alert.labels())).orElse(true))
                         .toList(),
-                    RuleGroupView.History.NONE))
+                    RuleGroupView.History.NONE,
+                    Optional.empty()))
             .toList();
     return new RuleGroupView(
         spec,

@@ -147,7 +147,7 @@ public final class SlackResource {
   private static boolean verify(SlackSignature signature, Secret secret, byte[] body) {
     try {
       if (Variables.isPlaceholder(secret.reveal())) {
-        throw new IOException(Variables.ADMITS_NOBODY);
+        throw new IOException(Variables.ADMITS_NOBODY.text());
       }
       return signature.matches(secret, body);
     } catch (IOException e) {

@@ -50,7 +50,7 @@ public final class AlertExplanationPage {
             TITLE,
             "Alerts",
             report.isEmpty() ? 0 : 5,
-            ReportView.of(report, verdict, service.source()));
+            ReportView.of(report, verdict, _ -> true, service.source()));
     return report.isEmpty()
         ? render.answer(404, page, uri, headers)
         : render.answer(page, uri, headers);

@@ -48,7 +48,8 @@ public final class ExplainPage {
       if (!parameters.matchers().isEmpty() || !parameters.text("receiver").isEmpty()) {
         ExplainService service = explanations.service(RequestScope.current());
         ExplainReport report = service.explain(parameters);
-        answer = Optional.of(ReportView.of(report, report.verdict(), service.source()));
+        answer =
+            Optional.of(ReportView.of(report, report.verdict(), report::tells, service.source()));
       }
     } catch (IllegalArgumentException e) {
       problem = String.valueOf(e.getMessage());

@@ -32,6 +32,10 @@ import tocsin.server.ui.page.Rendering.Page;
 @Path("/history")
 @Scoped(Scoping.CONFINED)
 public final class HistoryPage {
+  /// What the form calls its parameters.
+  static final Map<String, String> FIELD_NAMES =
+      Map.of("since", "From", "until", "To", "timeZone", "time zone");
+
   private static final int PAGE_SIZE = 100;
   private static final String MAIN = "main";
   private static final String ALL = "all";
@@ -72,7 +76,8 @@ public final class HistoryPage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), matchers, explanations.now());
+    var parameters =
+        new Parameters(uri.getQueryParameters(), matchers, explanations.now(), FIELD_NAMES);
     List<Choice> kinds =
         Choice.of(
             Stream.concat(
@@ -84,26 +89,13 @@ public final class HistoryPage {
       model = new Model(parameters.asTyped(), kinds, "", Optional.of(listing(parameters)));
     } catch (IllegalArgumentException e) {
       model =
-          new Model(
-              parameters.asTyped(),
-              kinds,
-              withFieldNames(String.valueOf(e.getMessage())),
-              Optional.empty());
+          new Model(parameters.asTyped(), kinds, String.valueOf(e.getMessage()), Optional.empty());
     }
     return render.answer(
         new Page(
             "history", "History", "History", parameters.text("cursor").isEmpty() ? 10 : 0, model),
         uri,
         headers);
-  }
-
-  /// An error begins with the name of a parameter, which the form calls otherwise.
-  static String withFieldNames(String error) {
-    return error
-        .replaceFirst("^since:", "From:")
-        .replaceFirst("^until:", "To:")
-        .replaceFirst("before until$", "before To")
-        .replaceFirst("^timeZone:", "time zone:");
   }
 
   private Listing listing(Parameters parameters) throws InterruptedException {
@@ -155,7 +147,7 @@ public final class HistoryPage {
               .map(Event.Kind::type)
               .toList());
     }
-    return new Parameters(values, parameters.parser(), parameters.now());
+    return new Parameters(values, parameters.parser(), parameters.now(), parameters.titles());
   }
 
   private static Link self(Parameters parameters, String event) {

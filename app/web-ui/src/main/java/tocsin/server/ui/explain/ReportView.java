@@ -1,6 +1,7 @@
 package tocsin.server.ui.explain;
 
 import java.util.List;
+import java.util.function.Predicate;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
@@ -55,7 +56,12 @@ record ReportView(
 
   record IntegrationRow(String integration, String reason, String lastNotified) {}
 
-  static ReportView of(ExplainReport report, String verdict, ExplainSource source) {
+  /// @param isTold whether the verdict gives the outcome of these alerts
+  static ReportView of(
+      ExplainReport report,
+      String verdict,
+      Predicate<List<AlertReport>> isTold,
+      ExplainSource source) {
     List<List<AlertReport>> stories = report.stories();
     return new ReportView(
         verdict,
@@ -67,9 +73,7 @@ record ReportView(
             .map(story ->
                 section(
                     story,
-                    stories.size() == 1 && verdict.contains(story.getFirst().outcome())
-                        ? ""
-                        : story.getFirst().headline(),
+                    stories.size() == 1 && isTold.test(story) ? "" : story.getFirst().headline(),
                     source))
             .toList(),
         report.more());

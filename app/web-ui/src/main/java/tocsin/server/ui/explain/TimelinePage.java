@@ -48,7 +48,9 @@ public final class TimelinePage {
   @GET
   public Response page(@Context UriInfo uri, @Context HttpHeaders headers)
       throws InterruptedException {
-    var parameters = new Parameters(uri.getQueryParameters(), matchers, explanations.now());
+    var parameters =
+        new Parameters(
+            uri.getQueryParameters(), matchers, explanations.now(), HistoryPage.FIELD_NAMES);
     Model model;
     try {
       IncidentTimeline timeline =
@@ -62,12 +64,7 @@ public final class TimelinePage {
               timeline.rows().isEmpty() ? "" : timeline.markdown());
     } catch (IllegalArgumentException e) {
       model =
-          new Model(
-              parameters.asTyped(),
-              HistoryPage.withFieldNames(String.valueOf(e.getMessage())),
-              List.of(),
-              List.of(),
-              "");
+          new Model(parameters.asTyped(), String.valueOf(e.getMessage()), List.of(), List.of(), "");
     }
     return render.answer(
         Rendering.Page.still("incident", "Timeline", "History", model), uri, headers);

@@ -33,6 +33,7 @@ import tocsin.server.ui.FakeQueries;
 import tocsin.server.ui.FakeRules;
 import tocsin.server.ui.Site;
 import tocsin.server.ui.page.Assets;
+import tocsin.yaml.Problems.Problem;
 
 class EvaluationsPageTest {
   private static final Instant NOW = Instant.parse("2026-01-01T12:00:00Z");
@@ -93,7 +94,8 @@ class EvaluationsPageTest {
         Optional.of(NOW),
         Duration.ofMillis(3),
         List.of(),
-        history);
+        history,
+        Optional.empty());
   }
 
   private static RuleSpec alert(String name, int line) {
@@ -118,7 +120,13 @@ class EvaluationsPageTest {
             members.stream().map(RuleView::spec).toList());
     rules.add(
         new RuleGroupView(
-            spec, INTERVAL, members, Optional.of(NOW), Duration.ofMillis(3), List.of(ticks)));
+            spec,
+            INTERVAL,
+            members,
+            Optional.of(NOW),
+            Duration.ofMillis(3),
+            List.of(ticks),
+            Optional.empty()));
   }
 
   private static Tick tick(int ago, String member, Kind kind) {
@@ -225,7 +233,10 @@ class EvaluationsPageTest {
     rules.cycles.add(List.of("a.yml;a", "b.yml;b"));
     rules.quarantined.add(
         new RuleService.Quarantined(
-            "bad.yml", NOW, RuleService.InForce.LAST_VALID, "bad.yml:1: no"));
+            "bad.yml",
+            NOW,
+            RuleService.InForce.LAST_VALID,
+            List.of(new Problem("bad.yml", 1, "", "no"))));
     assertThat(get("/rules/ledger").body())
         .contains("a.yml;a → b.yml;b", "bad.yml has errors since");
     assertThat(get("/rules").body()).contains("bad.yml has errors since", "rules/ledger");
