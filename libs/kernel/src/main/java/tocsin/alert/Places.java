@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import tocsin.labels.Labels;
 
@@ -44,7 +45,7 @@ public final class Places {
 
   /// The label that says best where an alert is; empty if only its name and severity remain.
   public static Optional<String> label(Labels labels) {
-    return Stream.concat(PLACES.stream(), labels.toMap().keySet().stream())
+    return Stream.concat(PLACES.stream(), IntStream.range(0, labels.size()).mapToObj(labels::name))
         .filter(name -> !name.equals(Labels.ALERT_NAME) && !name.equals("severity"))
         .filter(labels::has)
         .findFirst();
@@ -75,14 +76,13 @@ public final class Places {
   private static boolean isExporters(String name, Labels labels) {
     String value = labels.get(name);
     String job = labels.get("job");
-    boolean namesExporter =
-        Stream.of(STATE_METRICS, "exporter")
-            .anyMatch(word -> job.contains(word) && value.contains(word));
+
     return switch (name) {
       case "instance" -> job.contains(STATE_METRICS);
-      case "service" -> namesExporter || job.contains(STATE_METRICS) || value.endsWith("kubelet");
+      case "service" ->
+          namesExporter(job, value) || job.contains(STATE_METRICS) || value.endsWith("kubelet");
       // Only a series about a pod has its uid, and that pod may be an exporter.
-      case "pod", "container" -> namesExporter && !labels.has("uid");
+      case "pod", "container" -> namesExporter(job, value) && !labels.has("uid");
       case "uid" -> labels.has("pod");
       case "endpoint" ->
           labels.has("namespace") && value.length() <= MAX_PORT && PORT.matcher(value).matches();
@@ -91,5 +91,10 @@ public final class Places {
       case "metrics_path" -> true;
       default -> false;
     };
+  }
+
+  private static boolean namesExporter(String job, String value) {
+    return Stream.of(STATE_METRICS, "exporter")
+        .anyMatch(word -> job.contains(word) && value.contains(word));
   }
 }

@@ -81,7 +81,12 @@ public final class Problems {
 
     /// The field and the message.
     public String text() {
-      return field.isEmpty() ? message() : field + ": " + message();
+      return withField().text();
+    }
+
+    /// The diagnostic, after the field.
+    public Diagnostic withField() {
+      return field.isEmpty() ? diagnostic : diagnostic.after(field + ": ");
     }
 
     @Override

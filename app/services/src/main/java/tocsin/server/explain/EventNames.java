@@ -40,6 +40,7 @@ final class EventNames {
   private final Map<Fingerprint, Labels> labels = new HashMap<>();
   private final Map<Fingerprint, NavigableMap<Instant, String>> titles = new HashMap<>();
   private final Map<String, String> silences = new HashMap<>();
+  private final Map<Fingerprint, String> places = new HashMap<>();
 
   /// @param subject the alert to name for each event
   EventNames(
@@ -102,7 +103,7 @@ final class EventNames {
     Map.Entry<Instant, String> title =
         titles.getOrDefault(alert, Collections.emptyNavigableMap()).floorEntry(at);
     String what = title == null ? labels(alert).get(EventLabels.DEDUP_KEY) : title.getValue();
-    String where = Places.of(labels(alert));
+    String where = places.computeIfAbsent(alert, _ -> Places.of(labels(alert)));
     return what.isEmpty() || where.isEmpty() ? where + what : where + ": " + what;
   }
 

@@ -43,8 +43,8 @@ public record Finding(
   /// A problem that is in no one file is attributed to `mainFile`.
   public static Finding of(Level level, Problems.Problem problem, Path mainFile) {
     String file = problem.file().isEmpty() ? mainFile.toString() : problem.file();
-    String field = problem.field().isEmpty() ? "" : problem.field() + ": ";
-    return of(file, problem.line(), level, level.code(), problem.diagnostic().after(field));
+
+    return of(file, problem.line(), level, level.code(), problem.withField());
   }
 
   public static Finding of(Level level, Problems.Problem problem) {

@@ -1,17 +1,11 @@
 package tocsin.server.cli.kubernetes;
 
-import static java.util.function.Predicate.not;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tocsin.server.cli.command.CommandException;
 import tocsin.server.cli.command.ConfigFiles;
 import tocsin.server.cli.command.Finding;
@@ -20,6 +14,7 @@ import tocsin.server.cli.command.Globals;
 import tocsin.server.cli.command.ManifestChecker;
 import tocsin.server.cli.config.ServerFindings;
 import tocsin.server.kubernetes.ObjectDocument;
+import tocsin.yaml.Diagnostic;
 import tocsin.yaml.Fields;
 import tocsin.yaml.Problems;
 import tocsin.yaml.Problems.Problem;
@@ -42,28 +37,7 @@ public final class ManifestFindings implements ManifestChecker {
     List<YamlNode> documents =
         YamlReader.read(file.toString(), ConfigFiles.text(file), _ -> true, new Problems());
     var findings = new ArrayList<Finding>();
-    Function<Level, BiConsumer<ObjectDocument, List<Problem>>> add =
-        level ->
-            (object, found) -> {
-              for (Problem each : found) {
-                String place =
-                    Stream.of(each.file(), each.field())
-                        .filter(not(String::isEmpty))
-                        .map(part -> part + ": ")
-                        .collect(Collectors.joining());
-                int line =
-                    each.file().isEmpty()
-                        ? 0
-                        : line(documents, object.object().name(), each.field());
-                findings.add(
-                    Finding.of(
-                        file.toString(),
-                        line,
-                        level,
-                        level.code(),
-                        each.diagnostic().after(place)));
-              }
-            };
+
     var problems = new Problems();
     var check = new ManifestCheck();
     try {
@@ -74,15 +48,35 @@ public final class ManifestFindings implements ManifestChecker {
               false),
           ConfigFiles.read(
               routing.orElse(file), routing.map(ConfigFiles::text).orElse(ANY_SERVER), problems),
-          add.apply(Level.ADVISORY),
-          add.apply(Level.ERROR));
+          (object, all) ->
+              all.forEach(each ->
+                  findings.add(finding(Level.ADVISORY, each, file, line(documents, object, each)))),
+          (object, all) ->
+              all.forEach(each ->
+                  findings.add(finding(Level.ERROR, each, file, line(documents, object, each)))));
     } catch (CommandException | IOException e) {
       findings.addAll(ServerFindings.ofRefusal(e, problems, file));
     }
     return findings;
   }
 
-  private static int line(List<YamlNode> documents, String name, String field) {
+  /// The problem's own file is the name of its object.
+  private static Finding finding(Level level, Problem problem, Path file, int line) {
+    Diagnostic found = problem.withField();
+    return Finding.of(
+        file.toString(),
+        line,
+        level,
+        level.code(),
+        problem.file().isEmpty() ? found : found.after(problem.file() + ": "));
+  }
+
+  private static int line(List<YamlNode> documents, ObjectDocument object, Problem problem) {
+    if (problem.file().isEmpty()) {
+      return 0;
+    }
+    String name = object.object().name();
+    String field = problem.field();
     return documents.stream()
         .filter(document ->
             Fields.of(document, new Problems())

@@ -1,14 +1,18 @@
 package tocsin.server.ui.oncall;
 
+import com.google.common.collect.Sets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import tocsin.oncall.Person;
 import tocsin.oncall.Roster;
+import tocsin.oncall.Schedule;
 import tocsin.server.ui.oncall.ShiftTimeline.Span;
 import tocsin.server.ui.page.Choice;
 
@@ -32,35 +36,46 @@ record PersonalShifts(
   static PersonalShifts of(
       List<Roster> rosters, List<Roster> hidden, String chosen, String login, Instant now) {
     String wanted = chosen.isEmpty() ? login : chosen;
-    var names = new TreeSet<String>();
+
     var rows = new ArrayList<Row>();
     for (Roster roster : rosters) {
-      names.addAll(roster.schedule().people().keySet());
-      nameIn(List.of(roster), wanted)
-          .filter(roster.participants()::contains)
-          .ifPresent(name -> rows.addAll(shifts(roster, name, now)));
+      participant(roster, wanted).ifPresent(name -> rows.addAll(shifts(roster, name, now)));
     }
     for (Roster roster : chosen.isEmpty() ? hidden : List.<Roster>of()) {
-      nameIn(List.of(roster), login)
+      participant(roster, login)
           .ifPresent(name ->
               shifts(roster, name, now)
                   .forEach(row -> rows.add(new Row(row.schedule(), "on-call", row.span()))));
     }
     rows.sort(Comparator.comparing(row -> row.span().from().iso()));
-    String person = nameIn(rosters, wanted).orElse("");
+    // The schedules of one file share its people, so one of them stands for all.
+    Set<Map<String, Person>> files = Sets.newIdentityHashSet();
+    List<Schedule> distinct =
+        rosters.stream().map(Roster::schedule).filter(each -> files.add(each.people())).toList();
+    var names = new TreeSet<String>();
+    distinct.forEach(each -> names.addAll(each.people().keySet()));
+    String person = nameIn(distinct, wanted).orElse("");
     return new PersonalShifts(
         person,
         !person.isEmpty()
             && !login.isEmpty()
-            && !nameIn(rosters, login).equals(Optional.of(person)),
+            && !nameIn(distinct, login).equals(Optional.of(person)),
         names.stream().map(name -> new Choice(name, name.equals(person))).toList(),
         rows.stream().limit(MAX_SHIFTS).toList(),
         rows.size() > MAX_SHIFTS);
   }
 
-  private static Optional<String> nameIn(List<Roster> rosters, String alias) {
-    return rosters.stream()
-        .flatMap(each -> each.schedule().find(alias).stream())
+  private static Optional<String> participant(Roster roster, String alias) {
+    return roster.participants().stream()
+        .map(roster.schedule().people()::get)
+        .filter(each -> each != null && each.isCalled(alias))
+        .map(Person::name)
+        .findFirst();
+  }
+
+  private static Optional<String> nameIn(List<Schedule> schedules, String alias) {
+    return schedules.stream()
+        .flatMap(each -> each.find(alias).stream())
         .map(Person::name)
         .findFirst();
   }
