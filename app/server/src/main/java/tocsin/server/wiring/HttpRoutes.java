@@ -1,5 +1,6 @@
 package tocsin.server.wiring;
 
+import com.google.common.collect.MapMaker;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Instant;
@@ -7,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import tocsin.config.OwnFilePrinter;
@@ -390,13 +392,17 @@ record HttpRoutes(
     versions.put("Alertmanager API", Version.ALERTMANAGER);
     versions.put("Prometheus API", Version.PROMETHEUS);
     versions.put("Java", System.getProperty("java.version"));
+    // Printing parses the file, so it is done once for each load.
+    Map<String, String> printed = new MapMaker().weakKeys().makeMap();
     var build =
         new Build(
             started,
             versions,
             reader::refused,
             member.memory()::problems,
-            () -> OwnFilePrinter.print(member.config().current().ownText()));
+            () ->
+                printed.computeIfAbsent(
+                    member.config().current().ownText(), OwnFilePrinter::print));
     return UserInterface.pages(
         services,
         new MatcherParser(options.matchers(), "ui")::list,
