@@ -1,10 +1,10 @@
 package tocsin.server.member.environment;
 
 import java.util.List;
-/// Start-up or a reload failed. The message is complete enough to show without a stack trace.
 import org.jspecify.annotations.Nullable;
 import tocsin.yaml.Problems.Problem;
 
+/// Start-up or a reload failed. The message is complete enough to show without a stack trace.
 public final class StartException extends Exception {
   private static final long serialVersionUID = 1L;
 
