@@ -163,8 +163,9 @@ final class OneSourceTest {
     begin("{}");
     assertThat(last.get("Target").labels().has("prometheus_replica")).isTrue();
     cluster.names().forEach(cluster::stop);
+    pass(1);
     cluster.setup.pairLabels = List.of();
-    cluster.names().forEach(cluster::start);
+    cluster.startAll();
     pass(2);
     addTargets(EU.with("prometheus_replica", "p-1"), "web-1", "web-2");
     assertThatNothingFlapped();
