@@ -76,7 +76,6 @@ public final class Places {
   private static boolean isExporters(String name, Labels labels) {
     String value = labels.get(name);
     String job = labels.get("job");
-
     return switch (name) {
       case "instance" -> job.contains(STATE_METRICS);
       case "service" ->

@@ -70,7 +70,6 @@ public final class QueryTargets implements AutoCloseable {
   /// The constant labels at a time. Blocks.
   public ConstantLabels at(long at) throws SourceException {
     ConstantLabelFinder.Settings settings = finder.settings();
-
     Targets all = finder.targetsAt(at);
     ConstantLabels found = all.byTarget().isEmpty() ? all.ofAll() : among(all, at);
     return settings.external().isEmpty() ? found : found.withExternal(Labels.EMPTY);

@@ -122,7 +122,6 @@ final class StorageFlags {
       throw new IllegalArgumentException("tocsin: Options.StoragePath is required");
     }
     ServerFlags.positive("data.retention", retention);
-
     ServerFlags.positive("storage.samples.retention", samplesRetention);
     var samples =
         new Options.Samples(
@@ -149,7 +148,6 @@ final class StorageFlags {
   }
 
   Options.Alerts alerts() {
-
     return new Options.Alerts(
         Math.max(0, maxAlerts),
         Math.max(0, perAlertname),

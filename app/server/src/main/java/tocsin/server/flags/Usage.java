@@ -71,7 +71,6 @@ final class Usage extends Help {
   }
 
   private String heading(OptionSpec flag) {
-
     for (var mixin : commandSpec().mixins().entrySet()) {
       if (mixin.getValue().optionsMap().containsKey(flag.longestName())) {
         return mixin.getKey();

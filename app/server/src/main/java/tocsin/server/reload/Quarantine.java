@@ -128,7 +128,6 @@ final class Quarantine {
             .map(Quarantined::since)
             .findFirst()
             .orElseGet(clock::instant);
-
     var entry = new Quarantined(name, since, inForce, errors);
     LOG.atLevel(inForce == InForce.VALID_PART ? Level.WARN : Level.ERROR)
         .addKeyValue("file", name)

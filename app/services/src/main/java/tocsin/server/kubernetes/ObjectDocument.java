@@ -72,7 +72,6 @@ public record ObjectDocument(
 
   private Problem describe(Problem inText) {
     String path = inText.field();
-
     // A parser can quote any part of the value, also a short one.
     Diagnostic shown =
         secrets.containsKey(path)

@@ -43,7 +43,6 @@ public record Finding(
   /// A problem that is in no one file is attributed to `mainFile`.
   public static Finding of(Level level, Problems.Problem problem, Path mainFile) {
     String file = problem.file().isEmpty() ? mainFile.toString() : problem.file();
-
     return of(file, problem.line(), level, level.code(), problem.withField());
   }
 

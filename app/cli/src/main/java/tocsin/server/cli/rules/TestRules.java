@@ -196,7 +196,6 @@ public final class TestRules implements Callable<Integer> {
     err.print("  FAILED:\n");
     for (Failure failure : failures) {
       boolean briefly = diff && !failure.difference().isEmpty();
-
       err.print((briefly ? failure.heading() : failure.text()) + "\n");
       failure.difference().forEach(line -> err.print("        " + line + "\n"));
       err.print("\n");

@@ -195,7 +195,6 @@ public final class LiveWebConfig implements WebSecurity {
       var _ = content.call(() -> LoadedWebConfig.load(file, problems));
       // The Prometheus Operator gives every installation an empty file.
       boolean isEmpty = content.contents().values().stream().allMatch(bytes -> bytes.length == 0);
-
       startable = Optional.of(new Startable(content, isEmpty ? List.of() : problems.warnings()));
     }
     return startable.orElseThrow();

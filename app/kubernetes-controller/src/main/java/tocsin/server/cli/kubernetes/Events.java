@@ -101,7 +101,6 @@ final class Events {
   }
 
   private static String message(Rejected rejected) {
-
     return Ascii.truncate(
         (rejected.lastValidRuns()
                 ? "Rejected; the last valid version stays in force: "

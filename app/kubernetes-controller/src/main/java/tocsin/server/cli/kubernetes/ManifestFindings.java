@@ -37,7 +37,6 @@ public final class ManifestFindings implements ManifestChecker {
     List<YamlNode> documents =
         YamlReader.read(file.toString(), ConfigFiles.text(file), _ -> true, new Problems());
     var findings = new ArrayList<Finding>();
-
     var problems = new Problems();
     var check = new ManifestCheck();
     try {

@@ -36,7 +36,6 @@ record PersonalShifts(
   static PersonalShifts of(
       List<Roster> rosters, List<Roster> hidden, String chosen, String login, Instant now) {
     String wanted = chosen.isEmpty() ? login : chosen;
-
     var rows = new ArrayList<Row>();
     for (Roster roster : rosters) {
       participant(roster, wanted).ifPresent(name -> rows.addAll(shifts(roster, name, now)));
