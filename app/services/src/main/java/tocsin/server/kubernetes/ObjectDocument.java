@@ -3,7 +3,10 @@ package tocsin.server.kubernetes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import tocsin.http.Redaction;
 import tocsin.http.Secret;
 import tocsin.labels.Scope;
@@ -27,6 +30,10 @@ public record ObjectDocument(
     String error,
     Map<String, String> fields,
     Map<String, String> secrets) {
+  /// The format in which the directory stores each line of `error`.
+  private static final Pattern STORED_ERROR =
+      Pattern.compile("(?s)(?<object>\\S+): (?:(?<field>spec[^:\\s]*): )?(?<message>.*)");
+
   /// Copies the maps.
   ///
   /// @throws IllegalArgumentException if the label and the namespace are not a valid scope
@@ -64,10 +71,21 @@ public record ObjectDocument(
   /// result contains no secret, and nothing that a terminal would act on.
   public List<Problem> describe(List<Problem> inText) {
     if (!error.isEmpty()) {
-      return inText;
+      return error.lines().map(this::stored).toList();
     }
     var redaction = new Redaction(secrets.values().stream().map(Secret::of).toList());
     return inText.stream().map(each -> each.rewritten(redaction::of)).map(this::describe).toList();
+  }
+
+  private Problem stored(String line) {
+    Matcher parts = STORED_ERROR.matcher(line);
+    return parts.matches() && parts.group("object").equals(object.id())
+        ? new Problem(
+            object.id(),
+            0,
+            Objects.requireNonNullElse(parts.group("field"), ""),
+            parts.group("message"))
+        : Problem.of(line);
   }
 
   private Problem describe(Problem inText) {

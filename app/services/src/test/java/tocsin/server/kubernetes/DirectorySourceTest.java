@@ -24,6 +24,7 @@ import tocsin.server.teams.Rejection;
 import tocsin.server.teams.TeamConfigs;
 import tocsin.server.teams.TeamDocument.Kind;
 import tocsin.yaml.Problems;
+import tocsin.yaml.Problems.Problem;
 
 class DirectorySourceTest {
   @TempDir Path folder;
@@ -81,6 +82,26 @@ class DirectorySourceTest {
 
   private List<String> reasons() {
     return teams.inForce().rejections().stream().map(Rejection::reason).toList();
+  }
+
+  @Test
+  void anErrorOfTheConversionKeepsItsFieldAndIsReportedWithoutTheObjectsName() throws IOException {
+    ObjectRef object = rule("a", "up").object();
+    String error =
+        object.id() + ": spec.groups[0]: is wrong: very\n" + object.id() + ": is too deep";
+    write(
+        new ObjectDocument(
+            object, Kind.RULE_FILE, "namespace", false, "", error, Map.of(), Map.of()));
+    start();
+    source.poll();
+
+    assertThat(reasons()).containsExactly(error);
+    assertThat(teams.inForce().rejections().getFirst().errors())
+        .map(Problem::field)
+        .containsExactly("spec.groups[0]", "");
+    assertThat(directory.verdict().rejected())
+        .map(ObjectDirectory.Rejected::reason)
+        .containsExactly("spec.groups[0]: is wrong: very; is too deep");
   }
 
   @Test
