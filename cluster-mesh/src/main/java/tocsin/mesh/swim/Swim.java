@@ -54,7 +54,8 @@ public final class Swim {
   private long syncAt;
   private long impostorAt = Long.MIN_VALUE / 2;
 
-  /// The same with another silence timeout.
+  /// Creates a member with no peers. Its incarnation starts at the wall time, so that it supersedes
+  /// updates about an earlier process.
   ///
   /// @param silenceTimeout how long a peer stays a member without replying
   public Swim(

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import tocsin.gotemplate.TemplateException.MissingField;
 import tocsin.labels.Labels;
@@ -100,19 +101,18 @@ final class SampleRendering {
 
   private Optional<Diagnostic> missingField(String template, TemplateData sample) {
     return Pacing.within(MAX_STEPS, () -> failure(template, sample))
-        .filter(field -> field.name().length() <= MAX_FIELD_LENGTH)
-        .flatMap(field ->
-            DATA_TYPE
-                .matcher(field.type())
-                .results()
-                .filter(type -> type.start() == 0)
-                .findFirst()
-                .map(type ->
-                    new Diagnostic(
-                        "this template will fail, because there is no field ."
-                            + field.name()
-                            + " here",
-                        correction(field.name(), type.group(1)))));
+        .flatMap(SampleRendering::describe);
+  }
+
+  private static Optional<Diagnostic> describe(MissingField field) {
+    Matcher type = DATA_TYPE.matcher(field.type());
+    if (field.name().length() > MAX_FIELD_LENGTH || !type.lookingAt()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new Diagnostic(
+            "this template will fail, because there is no field ." + field.name() + " here",
+            correction(field.name(), type.group(1))));
   }
 
   private Optional<MissingField> failure(String template, TemplateData sample) {

@@ -1,5 +1,6 @@
 package tocsin.yaml;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -107,6 +108,15 @@ public final class Problems {
   /// Adds a problem.
   public void add(Problem problem) {
     problems.add(problem);
+  }
+
+  /// The errors of a reader that has given up. If it has reported none, it could not open the file,
+  /// and its exception becomes the error.
+  public List<Problem> afterRefusal(Exception refusal, Path file) {
+    if (isEmpty()) {
+      add(new Problem(file.toString(), 0, "", String.valueOf(refusal.getMessage())));
+    }
+    return all();
   }
 
   /// Whether nothing is wrong.

@@ -177,25 +177,19 @@ class RecordedRunTest {
               config,
               registry);
       pipeline.open();
+      var dependencies =
+          new RuleReplay.Dependencies(
+              samples,
+              RULES,
+              SETTINGS,
+              EngineOptions.SERVER,
+              Engine.Limits.SERVER,
+              RuleTemplates::new);
       var rules =
           new RuleReplay(
               loop,
-              new RuleReplay.Dependencies(
-                  samples,
-                  RULES,
-                  SETTINGS,
-                  EngineOptions.SERVER,
-                  Engine.Limits.SERVER,
-                  RuleTemplates::new),
-              _ ->
-                  new RuleReplay.Dependencies(
-                          samples,
-                          RULES,
-                          SETTINGS,
-                          EngineOptions.SERVER,
-                          Engine.Limits.SERVER,
-                          RuleTemplates::new)
-                      .history(),
+              dependencies,
+              _ -> dependencies.history(),
               END,
               alerts -> pipeline.putFromRules(alerts).join());
       while (loop.now().isBefore(END.minus(Duration.ofMinutes(40)))) {

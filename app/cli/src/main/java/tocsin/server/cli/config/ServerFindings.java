@@ -90,11 +90,9 @@ public final class ServerFindings {
     }
   }
 
-  /// What a reader had reported when it gave up. If that is no error, it could not open a file.
+  /// What a reader had reported when it gave up.
   public static List<Finding> ofRefusal(Exception refusal, Problems problems, Path file) {
-    if (problems.isEmpty()) {
-      problems.add(Problems.Problem.of(String.valueOf(refusal.getMessage())));
-    }
+    var _ = problems.afterRefusal(refusal, file);
     return of(problems, file);
   }
 }

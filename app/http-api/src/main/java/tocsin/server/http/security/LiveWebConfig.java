@@ -128,7 +128,7 @@ public final class LiveWebConfig implements WebSecurity {
       snapshot.compareAndSet(
           previous,
           new Snapshot(fileVersion, previous.config(), previous.content(), asksToRestrict));
-      reportError(fileError, errors(problems, e));
+      reportError(fileError, problems.afterRefusal(e, file));
       return previous.config();
     }
   }
@@ -177,15 +177,8 @@ public final class LiveWebConfig implements WebSecurity {
           Stream.concat(valid.warnings().stream(), needsRestart(config).stream()).toList());
     } catch (IllegalArgumentException e) {
       return new Status(
-          Optional.empty(), errors.isEmpty() ? errors(problems, e) : errors, List.of());
+          Optional.empty(), errors.isEmpty() ? problems.afterRefusal(e, file) : errors, List.of());
     }
-  }
-
-  /// A reader that has reported no error could not open the file.
-  private List<Problem> errors(Problems reported, Exception refusal) {
-    return reported.isEmpty()
-        ? List.of(new Problem(file.toString(), 0, "", String.valueOf(refusal.getMessage())))
-        : reported.all();
   }
 
   /// A reload does not open the secret files, so that one missing token does not keep another from
