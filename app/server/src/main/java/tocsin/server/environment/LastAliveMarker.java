@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -28,8 +29,8 @@ final class LastAliveMarker implements AutoCloseable {
   private final Path file;
   private final long before;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          Thread.ofPlatform().name("pulse").daemon(true).factory());
+      new ScheduledThreadPoolExecutor(
+          1, Thread.ofPlatform().name("pulse").daemon(true).factory(), new DiscardPolicy());
 
   private final LongSupplier heapBytes;
 
@@ -66,7 +67,7 @@ final class LastAliveMarker implements AutoCloseable {
     return before;
   }
 
-  /// Replaces what the last run has said of its work.
+  /// Replaces what the file says of the work, unless this is closed.
   Future<?> judgeWorkBy(BooleanSupplier onlyAlerts) {
     return timer.submit(() -> {
       hasOnlyAlerts = onlyAlerts;

@@ -190,7 +190,8 @@ public final class ProcessEnvironment implements Environment {
     return logs;
   }
 
-  /// Records for the next start whether the member has neither rules nor samples to speak of.
+  /// Records for the next start whether the member has neither rules nor samples to speak of. Call
+  /// it whenever rules are loaded.
   public void recordWorkOf(Member member) {
     var _ =
         Objects.requireNonNull(logs)

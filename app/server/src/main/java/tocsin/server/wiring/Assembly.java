@@ -247,11 +247,13 @@ public final class Assembly {
             options.alertsOnInvalidFiles());
     member.start(
         served,
-        shadowRules::rulesLoaded,
+        () -> {
+          shadowRules.rulesLoaded();
+          environment.recordWorkOf(member);
+        },
         List.of(configMonitor, problems, otherSites, environment.shutOutPeers()),
         variables::awaitCompared);
     reloader.started(files);
-    environment.recordWorkOf(member);
     DataPrivacy.protect(home.folder());
     if (isFromCopy) {
       // Metrics, the status page and explanations then report the current files' errors.
