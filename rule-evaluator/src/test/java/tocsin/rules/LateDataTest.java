@@ -759,6 +759,39 @@ class LateDataTest {
         .allMatch(tick -> tick.lateness().toMillis() < 500);
   }
 
+  /// Host a dies while its alert fires, and is back a minute after the tolerance.
+  @Test
+  void aRewindThatBeginsAfterAnIncidentDoesNotProlongItsHold() {
+    cluster.scrape(LOAD, high(60, NEVER), outage(120, 510));
+    cluster.scrape(LOAD.with("host", "b"), _ -> 0, stall(180, 440));
+    load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
+    cluster.pace = () -> Duration.ofSeconds(4);
+    passUntil(530);
+    assertThat(member.metric("tocsin_rule_rewind_lag_seconds")).isPositive();
+    passUntil(700);
+    assertThat(pages()).containsExactly("60-135", "510-");
+  }
+
+  /// The backlog arrives just in time, and its rewind ends long after the tolerance.
+  @Test
+  void aRewindThatCanUndoTheEndOfAnIncidentProlongsItsHold() {
+    cluster.scrape(LOAD, high(60, NEVER), stall(120, 425));
+    load("{alert: High, expr: 'max_over_time(load[30s]) == 1', for: 1m}");
+    cluster.pace = () -> Duration.ofSeconds(4);
+    passUntil(700);
+    assertThat(pages()).containsExactly("120-");
+  }
+
+  /// A known limit: the incidents are over five minutes apart, but the second precedes the rewind.
+  @Test
+  void anIncidentThatBeginsInAProlongedHoldGetsNoPageOfItsOwn() {
+    cluster.scrape(LOAD, second -> second < 130 || second >= 480 ? 1 : 0, stall(120, 425));
+    load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
+    cluster.pace = () -> Duration.ofSeconds(4);
+    passUntil(700);
+    assertThat(pages()).containsExactly("0-");
+  }
+
   @Test
   void aCrashBeforeTheRewindLosesNoIncident() {
     cluster.scrape(LOAD, high(150, 210), stall(120, 400));

@@ -236,8 +236,9 @@ final class RewindQueue {
     return index.get(ruleKey).filter(entry -> scheduler(entry).evaluates(entry.rule())).isPresent();
   }
 
-  boolean contains(String ruleKey) {
-    return lanes.values().stream().anyMatch(marks -> marks.byRule.containsKey(ruleKey));
+  /// The times from which a rule is marked, one for each lane that has it.
+  Stream<Instant> marks(String ruleKey) {
+    return lanes.values().stream().flatMap(marks -> Stream.ofNullable(marks.byRule.get(ruleKey)));
   }
 
   OldestMarks oldest() {

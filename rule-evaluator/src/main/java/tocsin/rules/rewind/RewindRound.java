@@ -142,8 +142,9 @@ final class RewindRound {
     return scheduler.slots().atOrAfter(Collections.max(List.of(from.minus(kept), floor, horizon)));
   }
 
-  boolean contains(String ruleKey) {
-    return rules.containsKey(ruleKey);
+  /// The first evaluation of a rule that it repeats, until that rule is done.
+  Optional<Instant> firstOf(String ruleKey) {
+    return Optional.ofNullable(rules.get(ruleKey));
   }
 
   /// The times that the unfinished groups started from.

@@ -208,14 +208,18 @@ public final class Rewinder {
     return Collections.min(times);
   }
 
-  /// Whether a rewind of the rule is waiting or running.
-  public boolean awaitsRewind(Rule rule) {
+  /// The first time that a waiting or running rewind of the rule repeats.
+  public Optional<Instant> rewindsFrom(Rule rule) {
     noticeLateSamples();
-    return queue.contains(rule.key()) || isRunning(rule.key());
+    return Stream.concat(queue.marks(rule.key()), running(rule.key())).min(Instant::compareTo);
   }
 
   private boolean isRunning(String ruleKey) {
-    return rounds().anyMatch(round -> round.contains(ruleKey));
+    return running(ruleKey).findAny().isPresent();
+  }
+
+  private Stream<Instant> running(String ruleKey) {
+    return rounds().flatMap(round -> round.firstOf(ruleKey).stream());
   }
 
   private Stream<RewindRound> rounds() {

@@ -149,8 +149,8 @@ final class PushedSamples implements LateSamples {
   }
 
   @Override
-  public boolean awaitsRewind(Rule rule) {
-    return rewinder.awaitsRewind(rule);
+  public Optional<Instant> rewindsFrom(Rule rule) {
+    return rewinder.rewindsFrom(rule);
   }
 
   @Override

@@ -170,7 +170,7 @@ public final class AlertingRules {
     boolean late = tick.isPast() || tick.isLate(states.now(), resends);
     var batch = new AlertBatch(group, rule, settings.get(), late ? states.now() : tick.start());
     // A rewind will shortly judge the missed evaluations on more samples.
-    boolean superseded = tick.isPast() && evaluation.late().awaitsRewind(rule);
+    boolean superseded = tick.isPast() && evaluation.late().rewindsFrom(rule).isPresent();
     boolean quiet = tick.quiet() || superseded;
     Comparison comparison =
         comparison(

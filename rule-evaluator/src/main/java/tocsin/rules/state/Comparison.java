@@ -31,7 +31,8 @@ final class Comparison {
   private final Duration resendDelay;
   private final OverdueInputs inputs;
   private final AlertBatch batch;
-  private final Predicate<Fingerprint> superseded;
+  private final Optional<Instant> rewindsFrom;
+  private final Predicate<Fingerprint> contested;
   private final boolean inMajority;
 
   /// Whether the open alerts are refreshed that have no send time of their own.
@@ -56,8 +57,8 @@ final class Comparison {
     this.inputs = inputs;
     this.batch = batch;
     boolean rewound = situation.occasion() == IncidentDiff.Occasion.REWIND;
-    boolean awaitsRewind = !rewound && late.awaitsRewind(rule);
-    this.superseded = alert -> awaitsRewind || (!rewound && late.isContested(rule, alert));
+    this.rewindsFrom = rewound ? Optional.empty() : late.rewindsFrom(rule);
+    this.contested = alert -> !rewound && late.isContested(rule, alert);
     this.inMajority = late.isInMajority();
     this.keepsAlive =
         situation.occasion() != IncidentDiff.Occasion.CATCH_UP
@@ -108,7 +109,7 @@ final class Comparison {
     Fingerprint id = alert.labels().fingerprint();
     List<LedgerEntry> entries = ledger.of(rule.key(), id);
     IncidentDiff.Input input =
-        superseded.test(id) ? IncidentDiff.Input.SUPERSEDED : inputs.of(alert.labels());
+        isSuperseded(id, entries) ? IncidentDiff.Input.SUPERSEDED : inputs.of(alert.labels());
     RuleAlert after = alert;
     for (IncidentDiff.Message message :
         IncidentDiff.decide(fold(alert, entries), entries, input, situation)) {
@@ -142,6 +143,24 @@ final class Comparison {
       }
     }
     return after;
+  }
+
+  /// A rewind that begins after the end of an incident cannot undo that end. It must not prolong
+  /// the hold, which would keep the alert's next incident from paging.
+  private boolean isSuperseded(Fingerprint alert, List<LedgerEntry> entries) {
+    return contested.test(alert)
+        || rewindsFrom
+            .filter(from -> entries.stream().noneMatch(entry -> hasRunOut(entry, from)))
+            .isPresent();
+  }
+
+  /// Whether the tolerance is over for an incident that ended before a time. After a missed
+  /// evaluation, the senders may still be delivering an older backlog.
+  private boolean hasRunOut(LedgerEntry entry, Instant endedBefore) {
+    return entry.status() instanceof LedgerEntry.Held held
+        && held.end().isBefore(endedBefore)
+        && !situation.at().isBefore(held.until())
+        && !situation.missed();
   }
 
   /// To the sender, an alert that stays open for a silent source has never stopped firing.

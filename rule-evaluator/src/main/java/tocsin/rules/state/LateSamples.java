@@ -23,9 +23,9 @@ public interface LateSamples {
     return List.of();
   }
 
-  /// Whether a rewind of the rule is waiting or running, so that its state may yet change.
-  default boolean awaitsRewind(Rule rule) {
-    return false;
+  /// From when on the rule's state may yet change, if a rewind of it is waiting or running.
+  default Optional<Instant> rewindsFrom(Rule rule) {
+    return Optional.empty();
   }
 
   /// Whether another member has just changed an alert of a rule that this one evaluates.

@@ -8,7 +8,7 @@
 /// | The alert fires again | ends, and the incident continues |
 /// | The alert is pending again | is not renewed |
 /// | Nothing is overdue any more | ends early, unless the alert is pending again or its rule is about to be rewound |
-/// | The tolerance runs out | ends. If the rule is being rewound, it ends with that rewind |
+/// | The tolerance runs out | ends. If a rewind is waiting or running that reaches back to the alert's end, it ends with that rewind |
 /// | A rewind finds an earlier end | is shortened, unless the sender is still behind |
 /// | A rewind shows that the alert never fired | counts from the alert's start, unless a real incident waits behind it. If that incident is itself held, the two become one |
 /// | The other side of a healed partition changes the alert's state | treats the rule as about to be rewound for 30 s, so that this state alone resolves nothing |
