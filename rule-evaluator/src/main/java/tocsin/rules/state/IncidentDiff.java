@@ -244,14 +244,15 @@ final class IncidentDiff {
   }
 
   /// The pipeline needs the real start to judge the missed incidents that the alert inhibits. It
-  /// judges a late alert in memory, so a new owner asks for that again. The entry is written after
-  /// an incident that it has overtaken, whose resolution would otherwise seem to have ended it.
+  /// judges a late alert in memory, so a new owner asks for that again. It also asks for a held
+  /// alert whose start may be lost, which nothing else would notify. The entry is written after an
+  /// incident that it has overtaken, whose resolution would otherwise seem to have ended it.
   private void refresh(LedgerEntry entry, Status status, Instant foldStart) {
     LedgerEntry known = withStart(entry, foldStart);
-    Kind kind =
-        !known.equals(entry) || (wasSentLate(entry) && isUnconfirmed(entry.updatedAt()))
-            ? Kind.FOUND_LATE
-            : Kind.OPEN;
+    boolean mayBeUnjudged =
+        (wasSentLate(entry) && isUnconfirmed(entry.updatedAt()))
+            || (status instanceof Held && isUnconfirmed(entry.id()));
+    Kind kind = !known.equals(entry) || mayBeUnjudged ? Kind.FOUND_LATE : Kind.OPEN;
     if (known.equals(entry)
         && messages.isEmpty()
         && entry.status().equals(status)

@@ -354,6 +354,19 @@ class IncidentDiffTest {
         .containsExactly(messages.split(";"));
   }
 
+  /// A held alert gets no first notification, and by its resolution the doubt is forgotten.
+  @ParameterizedTest
+  @CsvSource({"85, FOUND_LATE 85 Held", "75, OPEN 75 Held"})
+  void aNewOwnerHasAnAlertJudgedWhoseStartMayBeLostBeforeItHoldsIt(long start, String message) {
+    var fold = new IncidentDiff.Fold(Optional.empty(), List.of(new Span(at(start), at(100))));
+    var sent = LedgerEntry.of(at(start), new LedgerEntry.Open(), at(start));
+    var situation = at100(IncidentDiff.Occasion.EVALUATION, false, Optional.empty(), at(80));
+
+    assertThat(IncidentDiff.decide(fold, List.of(sent), IncidentDiff.Input.OVERDUE, situation))
+        .extracting(IncidentDiffTest::describe)
+        .containsExactly(message);
+  }
+
   /// The alert began at 10, and the previous owner's messages after 80 may be lost.
   @ParameterizedTest
   @CsvSource({
