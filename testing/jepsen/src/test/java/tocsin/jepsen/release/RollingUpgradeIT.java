@@ -79,6 +79,7 @@ final class RollingUpgradeIT {
       Member b = cluster.member(1);
       cluster.start();
       sources.writeSamples(cluster);
+      beginEscalation(cluster);
       exchange("Released", cluster, sink);
       assertThat(a.folder().resolve("format-version")).hasContent("1");
 
@@ -131,7 +132,7 @@ final class RollingUpgradeIT {
             new Product.Tocsin(List.of()))
         .with(
             List.of(
-                "--rules=" + writeRules(),
+                "--rules=" + writeRules(""),
                 "--rules=" + perSource,
                 "--tocsin.config=" + settings,
                 "--cluster.peer-timeout=2s",
@@ -236,14 +237,21 @@ final class RollingUpgradeIT {
     }
   }
 
-  private Path writeRules() throws IOException {
+  /// A member of the release that is still starting can confirm a lease too late, and both send. So
+  /// the first page must not precede the end of the start.
+  private void beginEscalation(Cluster cluster) throws IOException {
+    writeRules(OnCallFeatures.RULE_GROUP);
+    cluster.members().forEach(member -> Http.post(member.uri("/-/reload"), "").required());
+  }
+
+  private Path writeRules(String furtherGroups) throws IOException {
     String group =
         "- {name: g%d, interval: 1s, rules: [{alert: R%<d, expr: vector(1), for: 1h}]}\n";
     return Files.writeString(
         folder.resolve("rules.yml"),
         IntStream.range(0, RULE_GROUPS)
             .mapToObj(group::formatted)
-            .collect(Collectors.joining("", "groups:\n", OnCallFeatures.RULE_GROUP)));
+            .collect(Collectors.joining("", "groups:\n", furtherGroups)));
   }
 
   /// Every alerting rule is evaluated after `start`, and its `for` timer has not restarted.
