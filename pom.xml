@@ -41,7 +41,7 @@
 
   <properties>
     <!-- Tocsin's version. Change it with tools/version. -->
-    <revision>0.9.0</revision>
+    <revision>0.10.0</revision>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
     <jdk.release>25</jdk.release>

@@ -5,7 +5,7 @@ alertmanager:
     image:
       registry: registry.example  # global.imageRegistry overrides it
       repository: tocsin
-      tag: 0.9.0
+      tag: 0.10.0
       sha: ""                     # a digest that pins Alertmanager's image must not remain
     # The Alertmanager that Tocsin is compatible with. The Operator drops the keys that this version lacks.
     version: v0.34.0

@@ -9,7 +9,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   podSelector:
@@ -34,7 +34,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   maxUnavailable: 1
@@ -52,7 +52,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 stringData:
   alertmanager.yml: |
@@ -74,7 +74,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 data: {}
 ---
@@ -87,7 +87,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
     app.kubernetes.io/component: members
 spec:
@@ -110,7 +110,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   selector:
@@ -127,7 +127,7 @@ metadata:
   labels:
     app.kubernetes.io/name: tocsin
     app.kubernetes.io/instance: "tocsin"
-    app.kubernetes.io/version: "0.9.0"
+    app.kubernetes.io/version: "0.10.0"
     app.kubernetes.io/managed-by: Helm
 spec:
   serviceName: tocsin
@@ -144,7 +144,7 @@ spec:
         app.kubernetes.io/instance: tocsin
         app.kubernetes.io/managed-by: Helm
         app.kubernetes.io/name: tocsin
-        app.kubernetes.io/version: 0.9.0
+        app.kubernetes.io/version: 0.10.0
     spec:
       terminationGracePeriodSeconds: 60
       automountServiceAccountToken: false
@@ -175,7 +175,7 @@ spec:
           whenUnsatisfiable: ScheduleAnyway
       containers:
         - name: tocsin
-          image: "tocsin:0.9.0"
+          image: "tocsin:0.10.0"
           imagePullPolicy: IfNotPresent
           securityContext:
             allowPrivilegeEscalation: false
