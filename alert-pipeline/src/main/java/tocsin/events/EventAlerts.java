@@ -30,7 +30,7 @@ import tocsin.loop.EventLoop;
 /// one. Every member then writes the same correction.
 ///
 /// An alert that is newer than its records is left alone. Its record is still on the way, or its
-/// writer keeps none: an older release, or a client of Alertmanager's API.
+/// writer keeps none, such as a client of Alertmanager's API.
 final class EventAlerts implements AlertStore.Listener {
   /// The time for an alert to follow its record from a peer, which saves a correction.
   private static final Duration REPLICATION = ClusterTiming.DEFAULT.ackTimeout();

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import tocsin.alert.Alert;
 import tocsin.events.EventRecord.Trigger;
@@ -30,7 +29,6 @@ public final class EventRecords {
   private final Counter unrecorded;
   private final SetMultimap<Fingerprint, EventKey> byAlert = LinkedHashMultimap.create(16, 1);
   private final SetMultimap<Long, EventKey> byLineage = LinkedHashMultimap.create(16, 1);
-  private BooleanSupplier peersHaveMap = () -> true;
 
   public EventRecords(
       ReplicatedMap<EventKey, EventRecord> map, MemoryPool memory, PrometheusRegistry registry) {
@@ -43,11 +41,6 @@ public final class EventRecords {
             .register(registry);
     map.forEach((key, record) -> index(key, Optional.empty(), Optional.of(record)));
     map.watch(this::index);
-  }
-
-  /// Sets the test whether all live peers have this map. An older one never confirms a write.
-  public void awaitPeersWhen(BooleanSupplier test) {
-    peersHaveMap = test;
   }
 
   private void index(EventKey key, Optional<EventRecord> before, Optional<EventRecord> after) {
@@ -84,8 +77,7 @@ public final class EventRecords {
       unrecorded.inc();
       return CompletableFuture.completedFuture(null);
     }
-    CompletableFuture<Void> written = map.put(key, record).toCompletableFuture();
-    return peersHaveMap.getAsBoolean() ? written : CompletableFuture.completedFuture(null);
+    return map.put(key, record).toCompletableFuture();
   }
 
   /// A sender's `labels` can give several keys one alert.

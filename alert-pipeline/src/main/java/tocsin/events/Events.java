@@ -257,11 +257,6 @@ public final class Events {
     return dependencies.refusals();
   }
 
-  /// The records of keys.
-  public EventRecords records() {
-    return records;
-  }
-
   private Set<Fingerprint> candidates(EventKey key, Labels labels) {
     Set<Fingerprint> ids = alerts.alertsOf(key);
     if (!labels.isEmpty()) {

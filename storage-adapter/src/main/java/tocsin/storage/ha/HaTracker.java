@@ -79,12 +79,9 @@ public final class HaTracker {
   ///
   /// @param channel is empty if clustering is off
   /// @param areMet whether this member has stopped waiting for them
-  /// @param knowOwnHosts whether the rules of all live ones know the `instance` of a standby's host
-  public record Peers(
-      Optional<PeerChannel> channel, BooleanSupplier areMet, BooleanSupplier knowOwnHosts) {
-
+  public record Peers(Optional<PeerChannel> channel, BooleanSupplier areMet) {
     /// For a member that is alone.
-    public static final Peers NONE = new Peers(Optional.empty(), () -> true, () -> true);
+    public static final Peers NONE = new Peers(Optional.empty(), () -> true);
   }
 
   /// Opens the replicated map. Call this on `loop`.
@@ -204,9 +201,8 @@ public final class HaTracker {
     /// Whether its series are compared one by one, because it is not known to send `up`.
     final boolean lacksUp;
 
-    /// The replica whose loopback targets keep their `instance`; empty while a peer's rules would
-    /// take any other for a further target.
-    final Optional<String> hostOwner;
+    /// The replica whose loopback targets keep their `instance`.
+    final String hostOwner;
 
     boolean sawUp;
     private long decidedFor;
@@ -220,8 +216,7 @@ public final class HaTracker {
       pair = origins.stream().map(HaReplica::pair).sorted().findFirst().orElse(sender.pair());
       lacksUp = !declared && !targets.sendsUp(pair, sender.replica());
       decide(timestamp);
-      hostOwner =
-          peers.knowOwnHosts().getAsBoolean() ? Optional.of(electHostOwner()) : Optional.empty();
+      hostOwner = electHostOwner();
     }
 
     /// Only the elected replica can become the owner.
@@ -364,8 +359,8 @@ public final class HaTracker {
     /// one series would page.
     private boolean keepsOwnHost(Decision decision, SeriesLabels labels) {
       String replica = decision.sender.replica();
-      String owner = decision.hostOwner.orElse(null);
-      if (owner == null || (owner.equals(replica) && decision.isStored())) {
+      String owner = decision.hostOwner;
+      if (owner.equals(replica) && decision.isStored()) {
         return false;
       }
       Optional<String> instance = ReplicaLabels.onOwnHost(labels.value("instance"), replica);

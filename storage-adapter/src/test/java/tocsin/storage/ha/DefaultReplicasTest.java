@@ -83,9 +83,7 @@ final class DefaultReplicasTest {
 
   private RemoteWriteReceiver start(String member, String peer) {
     var registry = new PrometheusRegistry();
-    var peers =
-        new HaTracker.Peers(
-            Optional.of(new Channel(member, peer)), () -> met && upgraded, () -> upgraded);
+    var peers = new HaTracker.Peers(Optional.of(new Channel(member, peer)), () -> met && upgraded);
     var tracker =
         new HaTracker(settings, network.start(member), peers, loop, store::append, registry);
     store.joinReplicas(settings.defaultLabels(), tracker::usesDefaultLabels);

@@ -120,7 +120,7 @@ final class EventsOnMembersTest {
   }
 
   @Test
-  void anOlderReleaseResolvesAndTriggersWithoutARecord() {
+  void aClientOfTheAlertsApiResolvesAndTriggersWithoutARecord() {
     start(2);
     site.await(site.trigger("a", "shop"));
     site.pass(30);

@@ -2,7 +2,6 @@ package tocsin.server.environment;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
@@ -56,7 +55,7 @@ final class MeshTrust {
   private static Trust sharedSecret(List<Path> files) throws StartException {
     var secrets = new ArrayList<String>();
     for (Path file : files) {
-      secrets.addAll(secrets(file));
+      secrets.add(secret(file));
     }
     try {
       return SharedSecret.anyOf(secrets);
@@ -65,26 +64,18 @@ final class MeshTrust {
     }
   }
 
-  /// The secret in a file. A member of 0.8.0 presents a UTF-8 byte order mark as part of the
-  /// secret, so that form is included too.
-  static List<String> secrets(Path file) throws StartException {
-    var secrets = new ArrayList<String>();
+  static String secret(Path file) throws StartException {
+    String secret;
     try {
-      byte[] content = TextFiles.bytes(file);
-      String raw = new String(content, StandardCharsets.UTF_8).strip();
-      if (raw.startsWith("\ufeff")) {
-        secrets.add(raw);
-      }
-      secrets.add(TextFiles.decode(content).strip());
+      secret = TextFiles.read(file).strip();
     } catch (IOException e) {
       throw new StartException("cannot read " + file + ": " + e, e);
     }
-    secrets.removeIf(secret -> secret.length() < SharedSecret.SHORTEST);
-    if (secrets.isEmpty()) {
+    if (secret.length() < SharedSecret.SHORTEST) {
       throw new StartException(
           "%s: a shared secret needs at least %d characters"
               .formatted(file, SharedSecret.SHORTEST));
     }
-    return secrets;
+    return secret;
   }
 }

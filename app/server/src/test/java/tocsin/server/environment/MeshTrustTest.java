@@ -46,13 +46,13 @@ final class MeshTrustTest {
   }
 
   @Test
-  void aByteOrderMarkIsRemovedAndTheReleasedFormIsStillAccepted() throws Exception {
+  void aByteOrderMarkIsRemoved() throws Exception {
     String secret = "a secret of some length";
     Path file = Files.writeString(folder.resolve("secret"), "\ufeff" + secret + "\r\n");
-    assertThat(MeshTrust.secrets(file)).containsExactly("\ufeff" + secret, secret);
+    assertThat(MeshTrust.secret(file)).isEqualTo(secret);
 
     Files.writeString(file, "\ufeff" + secret + "\r\n", StandardCharsets.UTF_16LE);
-    assertThat(MeshTrust.secrets(file)).containsExactly(secret);
+    assertThat(MeshTrust.secret(file)).isEqualTo(secret);
   }
 
   private static Options.MeshSecurity security(Optional<Path> secret, boolean clearText) {

@@ -40,10 +40,6 @@ record MemberReplay(Globals globals, String id, JsonNode report) {
                     job.path("state").asText(),
                     100 * job.path("progress").asDouble()));
       }
-      if (!job.path("report").has("unevaluated")) {
-        throw new CommandException(
-            "the member runs a version before 0.9.0; use the command of that version");
-      }
       return new MemberReplay(globals, id, job.path("report"));
     }
   }

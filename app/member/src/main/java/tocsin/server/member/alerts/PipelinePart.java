@@ -89,10 +89,8 @@ public final class PipelinePart {
             .join();
     onCallHost = pipeline.onCallHost();
     replies = pipeline.replies();
-    loop.executeUnbounded(() -> {
-      pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups);
-      pipeline.events().records().awaitPeersWhen(mesh::peersRecordEvents);
-    });
+    loop.executeUnbounded(
+        () -> pipeline.notifications().tenantGroupsWhen(mesh::peersFormTenantGroups));
     environment.opened("notifications", () -> leave(mesh, environment));
     outputs.attach(loop, pipeline);
     migration =

@@ -40,14 +40,10 @@ import tocsin.storage.replication.SampleReplication;
 /// The mesh of a member: its name, its links, its maps and their logs.
 public final class MeshPart {
   private static final Logger LOG = LoggerFactory.getLogger(MeshPart.class);
-  private static final String OWN_HOSTS = "own-hosts";
-
   private static final String TENANT_GROUPS = "tenant-groups";
 
-  private static final String EVENT_RECORDS = "event-records";
-
-  /// Every member has these, but one of 0.8.0 still asks its peers for them.
-  private static final Set<String> FOR_0_8_0 = Set.of("scopes", "direct-alerts");
+  /// Every member has these, but one of 0.9.0 still asks its peers for them.
+  private static final Set<String> FOR_0_9_0 = Set.of("own-hosts", "event-records");
 
   /// The capability of members that report how their files differ from what they run.
   public static final String FILE_DIFFERENCES = "file-differences";
@@ -76,10 +72,7 @@ public final class MeshPart {
   private final MapLogs logs;
   private final Mesh mesh;
   private final ClockProblems clocks;
-  private final PeersLacking withoutOwnHosts;
   private final PeersLacking withoutTenantGroups;
-
-  private final PeersLacking withoutEventRecords;
   private volatile boolean settled;
   private volatile Duration waitedForPeers = Duration.ZERO;
 
@@ -102,15 +95,9 @@ public final class MeshPart {
                 Optional.of(environment.clock())));
     clocks = new ClockProblems(environment.clock());
     mesh.whenInformed(clocks::logChanges);
-    withoutOwnHosts = lacking(OWN_HOSTS);
-    withoutTenantGroups = lacking(TENANT_GROUPS);
-
-    withoutEventRecords = lacking(EVENT_RECORDS);
+    withoutTenantGroups =
+        new PeersLacking(peer -> links.supports(peer, TENANT_GROUPS), connection::isConnected);
     settled = !expectsPeers();
-  }
-
-  private PeersLacking lacking(String capability) {
-    return new PeersLacking(peer -> links.supports(peer, capability), connection::isConnected);
   }
 
   /// Joins the cluster, unless clustering is off.
@@ -127,12 +114,10 @@ public final class MeshPart {
                 Mesh.REPAIR_ROUNDS,
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
-                OWN_HOSTS,
-                EVENT_RECORDS,
                 FILE_DIFFERENCES,
                 FAULT_REPORTS,
                 TRACE_CONTEXT));
-    capabilities.addAll(FOR_0_8_0);
+    capabilities.addAll(FOR_0_9_0);
     if (!settings.shadowMode()) {
       capabilities.add(Alertmanagers.RELAY_CAPABILITY);
     }
@@ -262,16 +247,6 @@ public final class MeshPart {
     return connection.channel(capability, lane);
   }
 
-  /// Whether the rules of every live peer know the `instance` of a standby's own host. Thread-safe.
-  public boolean peersKnowOwnHosts() {
-    return withoutOwnHosts.among(peerNames()).isEmpty();
-  }
-
-  /// Whether every live peer has the map `events`.
-  public boolean peersRecordEvents() {
-    return withoutEventRecords.among(peerNames()).isEmpty();
-  }
-
   /// Whether as many peers are live as `--cluster.peer` names.
   public boolean hasMetConfiguredPeers() {
     return links.peers().size() >= links.named();
@@ -279,11 +254,7 @@ public final class MeshPart {
 
   /// Whether every live peer gives tenants their own groups.
   public boolean peersFormTenantGroups() {
-    return withoutTenantGroups.among(peerNames()).isEmpty();
-  }
-
-  private List<String> peerNames() {
-    return links.peers().stream().map(Links.Peer::name).toList();
+    return withoutTenantGroups.among(peers().stream().map(Links.Peer::name).toList()).isEmpty();
   }
 
   /// The maps that members share.

@@ -61,10 +61,7 @@ public final class SampleIngestion implements SampleCoverage {
     rejections = new SampleRejections(store, settings.pairs(), environment.clock());
     EventLoop loop = environment.loop("ha-tracker", LOOP_LIMIT);
     var peers =
-        new HaTracker.Peers(
-            mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK),
-            () -> settled,
-            mesh::peersKnowOwnHosts);
+        new HaTracker.Peers(mesh.channel(MeshPart.SOURCE_DEFAULTS, Lane.BULK), () -> settled);
     pairs =
         loop.ask(() ->
                 new HaTracker(

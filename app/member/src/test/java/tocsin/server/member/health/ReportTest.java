@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.replica.FieldWriter;
 
 final class ReportTest {
-  /// The messages are those of release 0.8.0, but for the last.
+  /// The messages are those of release 0.9.0, but for the last.
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
