@@ -27,7 +27,8 @@ import tocsin.loop.EventLoop;
 ///
 /// The member that accepts an event writes both the alert and the record. Events that members
 /// accept without knowing of each other leave the newest alert in the store, which may be the wrong
-/// one. Every member then writes the same correction.
+/// one. Every member then writes the same correction. An alert gets an earlier expiry in the same
+/// way, from its record alone.
 ///
 /// An alert that is newer than its records is left alone. Its record is still on the way, or its
 /// writer keeps none, such as a client of Alertmanager's API.
@@ -114,11 +115,6 @@ final class EventAlerts implements AlertStore.Listener {
     if (stored == null) {
       return;
     }
-    for (Trigger trigger : openTriggers(stored)) {
-      if (stored.isResolved(loop.now()) && trigger.from().isAfter(loop.now())) {
-        loop.after(Duration.between(loop.now(), trigger.from()), () -> correct(id));
-      }
-    }
     Alert next = corrected(stored);
     if (next.equals(stored)) {
       return;
@@ -138,16 +134,20 @@ final class EventAlerts implements AlertStore.Listener {
       return stored;
     }
     Instant at = Instants.unlessFromFuture(last, now);
-    Optional<Trigger> open = openTriggers(stored).stream().max(Comparator.comparing(Trigger::at));
+    Optional<Trigger> open =
+        openTriggers(stored).stream().max(Comparator.comparing(Trigger::until));
     if (open.isEmpty()) {
       return stored.isResolved(now) ? stored : EventText.ended(stored, reason(all), at, now);
     }
-    Trigger trigger = open.get();
-    Instant start = Instants.later(at, trigger.from());
-    boolean isDue =
-        !trigger.from().isAfter(now) && trigger.until().isAfter(Instants.later(start, now));
+    Instant until = open.get().until();
+    boolean isDue = until.isAfter(Instants.later(at, now));
     if (isDue && (stored.isResolved(now) || hasMissedResolution(stored, all))) {
-      return EventText.reopened(stored, start, trigger.until());
+      return EventText.reopened(stored, at, until);
+    }
+    if (open.get().origin().isPresent()
+        && !stored.isResolved(now)
+        && until.isBefore(stored.endsAt())) {
+      return EventText.unlisted(stored, at, until);
     }
     return stored;
   }

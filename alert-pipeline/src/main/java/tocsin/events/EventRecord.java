@@ -33,18 +33,21 @@ public record EventRecord(
   private static final Comparator<Span> SPANS =
       Comparator.comparing(Span::end).thenComparing(Span::start);
 
-  /// @param from when its alert fires at the earliest
   /// @param until when its alert expires
   /// @param origin empty unless it came from a webhook
   record Trigger(
       Instant at,
       Fingerprint alert,
-      Instant from,
       Instant until,
       Optional<WebhookOrigin> origin,
       boolean hasEnded) {
     Trigger ended() {
-      return new Trigger(at, alert, from, until, Optional.empty(), true);
+      return new Trigger(at, alert, until, Optional.empty(), true);
+    }
+
+    /// The same trigger with an earlier expiry. It replaces this one, but no later event.
+    Trigger expiringAt(Instant time) {
+      return new Trigger(at.plusNanos(1_000), alert, time, origin, hasEnded);
     }
 
     /// The start of its incident on the sender's clock, if the sender gave one.
@@ -108,6 +111,14 @@ public record EventRecord(
   /// The record after a member has accepted a resolution.
   EventRecord resolved(Resolution next, Optional<Span> incident) {
     return merge(new EventRecord(endedTriggers(), Optional.of(next), incident));
+  }
+
+  /// The record whose open triggers expire at some time at the latest.
+  EventRecord expiringBy(Instant limit) {
+    var all = new TreeMap<>(triggers);
+    all.replaceAll(
+        (_, each) -> isOpen(each) && each.until().isAfter(limit) ? each.expiringAt(limit) : each);
+    return new EventRecord(all, resolution, reported);
   }
 
   private Map<String, Trigger> endedTriggers() {

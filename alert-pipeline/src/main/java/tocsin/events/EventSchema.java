@@ -10,6 +10,7 @@ import tocsin.events.EventRecord.Resolution;
 import tocsin.events.EventRecord.Span;
 import tocsin.events.EventRecord.Trigger;
 import tocsin.events.WebhookOrigin.Repeats;
+import tocsin.labels.Fingerprint;
 import tocsin.replica.Codec;
 import tocsin.replica.FieldReader;
 import tocsin.replica.FieldWriter;
@@ -49,7 +50,7 @@ public final class EventSchema {
         value.triggers(),
         (member, trigger) -> {
           out.text(member).instant(trigger.at()).fingerprint(trigger.alert());
-          out.instant(trigger.from()).instant(trigger.until());
+          out.instant(Instant.EPOCH).instant(trigger.until());
           out.optional(trigger.origin(), origin -> writeOrigin(out, origin))
               .flag(trigger.hasEnded());
         });
@@ -65,13 +66,10 @@ public final class EventSchema {
   }
 
   private static Trigger readTrigger(FieldReader in) {
-    return new Trigger(
-        in.instant(),
-        in.fingerprint(),
-        in.instant(),
-        in.instant(),
-        in.optional(() -> readOrigin(in)),
-        in.flag());
+    Instant at = in.instant();
+    Fingerprint alert = in.fingerprint();
+    var _ = in.instant(); // release 0.9.0 delayed some alerts until this time
+    return new Trigger(at, alert, in.instant(), in.optional(() -> readOrigin(in)), in.flag());
   }
 
   private static void writeOrigin(FieldWriter out, WebhookOrigin origin) {

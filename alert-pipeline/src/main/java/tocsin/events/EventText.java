@@ -46,6 +46,12 @@ final class EventText {
         "");
   }
 
+  /// The same incident, after a webhook's group was resolved without it.
+  static Alert unlisted(Alert alert, Instant at, Instant expiry) {
+    var event = new Description(alert.labels(), alert.annotations(), alert.generatorUrl());
+    return firing(event, alert.startsAt(), at, expiry, ", because its sender no longer lists it");
+  }
+
   /// @param at the time of the event, which another member's clock may have put after `now`
   static Alert ended(Alert alert, String reason, Instant at, Instant now) {
     Instant end = Instants.earlier(at, now);

@@ -67,9 +67,7 @@ public final class Events {
   /// A trigger's terms.
   ///
   /// @param remark explains an expiry that is not the sender's `timeout`
-  /// @param from when the alert may fire, if not at once
-  record Terms(
-      Duration lifetime, String remark, Optional<WebhookOrigin> origin, Optional<Instant> from) {}
+  record Terms(Duration lifetime, String remark, Optional<WebhookOrigin> origin) {}
 
   public Events(Dependencies dependencies) {
     this.dependencies = dependencies;
@@ -105,7 +103,7 @@ public final class Events {
     return trigger(
         EventKey.in(event.labels()).orElseThrow(),
         event,
-        new Terms(sender.timeout(), "", Optional.empty(), Optional.empty()));
+        new Terms(sender.timeout(), "", Optional.empty()));
   }
 
   /// An open alert keeps its labels, unless the severity is worse. Another alert then replaces it,
@@ -133,22 +131,13 @@ public final class Events {
             time,
             time.plus(terms.lifetime()),
             terms.remark());
-    boolean waits = terms.from().isPresent() && continued.isEmpty();
-    CompletableFuture<Boolean> stored =
-        put(waits ? EventText.ended(alert, EventText.BY_SENDER, time, loop.now()) : alert);
+    CompletableFuture<Boolean> stored = put(alert);
     Alert result = store.get(alert.fingerprint());
     if (result == null || !result.updatedAt().equals(time)) {
       return stored; // refused, which must leave the open alerts firing
     }
     var writes = new ArrayList<CompletableFuture<?>>();
-    var trigger =
-        new Trigger(
-            at,
-            alert.fingerprint(),
-            terms.from().orElse(Instant.EPOCH),
-            alert.endsAt(),
-            terms.origin(),
-            false);
+    var trigger = new Trigger(at, alert.fingerprint(), alert.endsAt(), terms.origin(), false);
     writes.add(
         records.put(key, records.get(key).triggered(dependencies.cluster().self(), trigger)));
     String reason =
@@ -202,6 +191,11 @@ public final class Events {
     writes.add(records.put(key, records.get(key).resolved(new Resolution(at, reason), incident)));
     open.forEach(alert -> writes.add(endUnlessOpen(alert, reason, at)));
     return all(writes);
+  }
+
+  /// Lets the alerts of a key expire at some time at the latest, unless another event comes.
+  CompletableFuture<Void> expireBy(EventKey key, Instant limit) {
+    return records.put(key, records.get(key).expiringBy(limit));
   }
 
   /// Applies a webhook's message. Completes with false if a limit has refused any of its alerts.

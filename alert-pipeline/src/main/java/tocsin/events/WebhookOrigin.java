@@ -18,7 +18,8 @@ record WebhookOrigin(Optional<Instant> start, long group, long lineage, Repeats 
 
   /// How often a sender repeats a group.
   ///
-  /// @param firing a hash of the alerts that fired in its last message
+  /// @param firing a hash of the alerts that fired in its last message; inverted if that was
+  ///   refused
   /// @param gaps the last few between two messages with the same firing alerts. Older ones are
   ///   dropped, or one long outage would delay the end of a `Watchdog` for good
   record Repeats(long firing, Instant lastAt, List<Duration> gaps) {

@@ -33,12 +33,12 @@ class EventSchemaTest {
     for (int left = random.nextInt(4); left > 0; left--) {
       var repeats = new Repeats(random.nextLong(), time(), List.of(Duration.ofMillis(left)));
       var origin = new WebhookOrigin(maybe(time()), random.nextLong(), random.nextLong(), repeats);
-      var trigger =
-          new Trigger(time(), new Fingerprint(left), time(), time(), maybe(origin), false);
+      var trigger = new Trigger(time(), new Fingerprint(left), time(), maybe(origin), false);
       record =
           random.nextBoolean()
               ? record.triggered("member-" + random.nextInt(3), trigger)
               : record.resolved(new Resolution(time(), "" + left), maybe(new Span(time(), time())));
+      record = random.nextInt(4) == 0 ? record.expiringBy(time()) : record;
     }
     return record;
   }

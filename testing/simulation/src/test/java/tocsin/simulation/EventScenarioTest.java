@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,11 +25,15 @@ import tocsin.simulation.EventSite.Sent;
 /// and the pager's last message agree with its last accepted event. Only a trigger that came just
 /// before its resolution, while members were cut off from each other, may still fire.
 ///
+/// Beside them, each [WebhookScene] is played several times, together with the one that looks the
+/// same.
+///
 /// The properties `tocsin.event.seeds` and `tocsin.seed` run more seeds.
 @Tag("long")
 final class EventScenarioTest {
   private static final int KEYS = 60;
   private static final int FAULTS = 6;
+  private static final int PLAYS = 3;
 
   /// The tolerated skew, and the largest difference between two clocks here.
   private static final Duration DOUBT = Duration.ofSeconds(5 + 4);
@@ -125,6 +131,74 @@ final class EventScenarioTest {
     }
   }
 
+  /// Sends the messages of a scene, each to any member, and again if that one dies.
+  private final class Play {
+    private final WebhookScene scene;
+    private final String key;
+    private final Deque<WebhookScene.Message> left = new ArrayDeque<>();
+    private Instant began = Instant.EPOCH;
+    private Instant ended = Instant.EPOCH;
+    private boolean firedAtOnce;
+
+    Play(WebhookScene scene, String key) {
+      this.scene = scene;
+      this.key = key;
+    }
+
+    void start() {
+      began = site.now();
+      left.addAll(scene.messages(key, began, random));
+      attempt();
+    }
+
+    private void attempt() {
+      Optional<SimMember> chosen =
+          cluster.balance(random).filter(member -> member.member().mesh().isSettled());
+      if (chosen.isEmpty()) {
+        cluster.time.after(Duration.ofSeconds(1), this::attempt);
+        return;
+      }
+      String member = chosen.get().name();
+      log.add(site.now() + " " + key + " " + left.getFirst() + " to " + member);
+      await(chosen.get(), left.getFirst().send(site, member, key));
+    }
+
+    private void await(SimMember member, CompletableFuture<?> response) {
+      if (response.state() == CompletableFuture.State.SUCCESS) {
+        left.removeFirst();
+        ended = site.now();
+        if (left.isEmpty()) {
+          firedAtOnce = !site.firesOn(key).isEmpty();
+        } else {
+          cluster.time.after(left.getFirst().pause(), this::attempt);
+        }
+      } else if (member.loop().isDead()) {
+        attempt();
+      } else {
+        assertThat(response).isNotCompletedExceptionally();
+        cluster.time.after(Duration.ofMillis(20), () -> await(member, response));
+      }
+    }
+
+    /// A member that was cut off may lack the messages by which an alert would end. It then fires.
+    void judge(long seed) {
+      String story = story(key, seed);
+      assertThat(left).as(story).isEmpty();
+      boolean wasSeparated =
+          separations.stream().anyMatch(span -> ended.isAfter(span[0]) && began.isBefore(span[1]));
+      if (scene.fires()) {
+        assertThat(site.firesOn(key)).as(story).isEqualTo(cluster.names());
+        assertThat(firedAtOnce || wasSeparated).as(story).isTrue();
+      } else if (!wasSeparated) {
+        assertThat(site.firesOn(key)).as(story).isEmpty();
+      }
+      if (scene.fires() && scene != WebhookScene.OUTAGE_RETURNS) {
+        assertThat(site.pages).as(story).doesNotContain("-" + key);
+      }
+      assertAgreement(key, story);
+    }
+  }
+
   @ParameterizedTest
   @MethodSource("seeds")
   void theLastAcceptedEventDecides(long seed) {
@@ -139,12 +213,21 @@ final class EventScenarioTest {
       List<Sender> senders = IntStream.range(0, KEYS).mapToObj(Sender::new).toList();
       senders.forEach(
           each -> cluster.time.after(Duration.ofMillis(random.nextLong(300_000)), each::next));
+      var plays = new ArrayList<Play>();
+      for (int i = 0; i < PLAYS; i++) {
+        for (WebhookScene scene : WebhookScene.values()) {
+          var play = new Play(scene, scene + "-" + i);
+          plays.add(play);
+          cluster.time.after(Duration.ofMillis(random.nextLong(500_000)), play::start);
+        }
+      }
       for (int i = 0; i < FAULTS; i++) {
         disturb();
         site.pass(random.nextLong(25, 40));
       }
-      site.pass(420);
+      site.pass(1_200);
       senders.forEach(each -> judge(each, seed));
+      plays.forEach(each -> each.judge(seed));
     }
   }
 
@@ -178,30 +261,30 @@ final class EventScenarioTest {
     }
   }
 
+  private String story(String key, long seed) {
+    List<String> lines =
+        log.stream().filter(line -> line.contains("fault") || line.contains(key + " ")).toList();
+    return "seed %d, %s:%n%s".formatted(seed, key, String.join("\n", lines));
+  }
+
   private void judge(Sender sender, long seed) {
-    String story =
-        "seed %d, %s:%n%s"
-            .formatted(
-                seed,
-                sender.key,
-                String.join(
-                    "\n",
-                    log.stream()
-                        .filter(line -> line.contains("fault") || line.contains(sender.key + " "))
-                        .toList()));
+    String story = story(sender.key, seed);
     assertThat(sender.left).as(story).isNegative();
-    List<Alert> firing = site.firing("a", sender.key);
     if (sender.fires || !sender.isInDoubt()) {
-      assertThat(!firing.isEmpty()).as(story).isEqualTo(sender.fires);
+      assertThat(!site.firing("a", sender.key).isEmpty()).as(story).isEqualTo(sender.fires);
     }
+    assertAgreement(sender.key, story);
+  }
+
+  /// Asserts that all members and the pager have the same alerts of a key open.
+  private void assertAgreement(String key, String story) {
+    List<Alert> firing = site.firing("a", key);
     for (String member : cluster.names()) {
-      assertThat(site.firing(member, sender.key))
-          .as(story)
-          .containsExactlyInAnyOrderElementsOf(firing);
+      assertThat(site.firing(member, key)).as(story).containsExactlyInAnyOrderElementsOf(firing);
     }
     assertThat(
             site.lastHeard.entrySet().stream()
-                .filter(each -> each.getValue() && each.getKey().get("instance").equals(sender.key))
+                .filter(each -> each.getValue() && each.getKey().get("instance").equals(key))
                 .map(Map.Entry::getKey))
         .as("what the pager has open; " + story)
         .containsExactlyInAnyOrderElementsOf(firing.stream().map(Alert::labels).toList());

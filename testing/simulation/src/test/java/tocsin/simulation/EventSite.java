@@ -141,6 +141,13 @@ final class EventSite implements AutoCloseable {
   }
 
   CompletableFuture<?> report(String member, String group, Cause cause, Sent... alerts) {
+    return report(member, group, cause, 0, 0, alerts);
+  }
+
+  /// @param truncated the number of further alerts that the sender has left out
+  /// @param invalid the number of further alerts that the member has refused
+  CompletableFuture<?> report(
+      String member, String group, Cause cause, int truncated, int invalid, Sent... alerts) {
     return send(
         member,
         (events, sender) -> {
@@ -150,7 +157,9 @@ final class EventSite implements AutoCloseable {
             (each.end().isEmpty() ? firing : resolved).add(each.item(sender));
           }
           return events.report(
-              sender, new WebhookMessage(group, firing.isEmpty(), cause, firing, resolved));
+              sender,
+              new WebhookMessage(
+                  group, firing.isEmpty(), cause, truncated, invalid, firing, resolved));
         });
   }
 

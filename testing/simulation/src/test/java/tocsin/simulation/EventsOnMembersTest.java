@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertPool.Description;
+import tocsin.alerts.AlertLimits;
 import tocsin.events.WebhookMessage.Cause;
+import tocsin.incident.Acknowledgements;
 import tocsin.labels.Labels;
 import tocsin.simulation.EventSite.Sent;
 
@@ -200,7 +202,7 @@ final class EventsOnMembersTest {
   }
 
   @Test
-  void lateCopiesOfAnOlderIncidentChangeNothing() {
+  void lateCopiesOfAnOlderIncidentDoNotEndTheOpenOne() {
     start(1);
     Sent first = sent("db1");
     report(first);
@@ -217,15 +219,14 @@ final class EventsOnMembersTest {
     assertThat(site.firesOn("db1")).isNotEmpty();
 
     report(second.endingAt(site.now()));
-    site.pass(30);
-    report(first);
     site.pass(600);
     assertThat(site.pages).containsExactly("+db1", "-db1", "+db1", "-db1");
   }
 
+  /// The other replica of a Prometheus pair may give an earlier start.
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void anAlertThatReturnsWithItsOldStartFiresUnlessItIsResolvedAgain(boolean isLateCopy) {
+  @CsvSource({"true, 0", "false, 0", "true, 20", "false, 20"})
+  void anAlertThatReturnsWithAnOldStartPagesAtOnce(boolean isLateCopy, int earlier) {
     start(1);
     Sent alert = sent("db1");
     report(alert);
@@ -233,32 +234,114 @@ final class EventsOnMembersTest {
     Sent end = alert.endingAt(site.now());
     report(end);
     site.pass(30);
-    report(alert);
-    site.pass(120);
-    site.cluster.crash("a");
-    site.start();
+    report(new Sent("db1", alert.start().minusSeconds(earlier)));
+    site.pass(10);
+    assertThat(site.pages).containsExactly("+db1", "-db1", "+db1");
+
     if (isLateCopy) {
       report(end);
     }
-    site.pass(400);
-
-    assertThat(String.join(" ", site.pages)).isEqualTo(isLateCopy ? "+db1 -db1" : "+db1 -db1 +db1");
+    site.pass(900);
+    assertThat(site.pages).hasSize(isLateCopy ? 4 : 3);
   }
 
   @Test
-  void aResolvedGroupEndsWhatWasSentWithItAndNothingOfAnotherSite() {
+  void aResolvedGroupEndsWhatWasSentWithItAfterTenMinutesAndNothingOfAnotherSite() {
     start(1);
     Sent loud = sent("db1");
     report(loud, sent("muted"));
     report(sent("other-site"));
     site.pass(30);
     report(loud);
+    report(loud.endingAt(site.now()));
+    site.pass(120);
+    site.cluster.crash("a");
+    site.start().pass(440);
     assertThat(site.firesOn("muted")).isNotEmpty();
 
-    report(loud.endingAt(site.now()));
-    assertThat(site.firesOn("muted")).isEmpty();
-    assertThat(lastLine("muted")).startsWith("Resolved with its group");
+    site.pass(60);
+    assertThat(site.pages).endsWith("-db1", "-muted");
+    assertThat(lastLine("muted")).contains("because its sender no longer lists it");
     assertThat(site.firesOn("other-site")).isNotEmpty();
+  }
+
+  @Test
+  void anAlertThatARestartedSenderListsAgainStaysOneAcknowledgedIncident() {
+    start(3);
+    Sent ended = sent("db1");
+    Sent lasting = sent("db2");
+    report(ended, lasting);
+    site.pass(30);
+    var acks = site.member("a").pipeline().acks();
+    Alert alert = site.firing("a", "db2").getFirst();
+    site.await(
+        site.send(
+            "a",
+            (_, _) -> acks.put(alert, "ana", "", Acknowledgements.STANDARD).toCompletableFuture()));
+    site.await(site.report("b", "group", Cause.ALL_RESOLVED, ended.endingAt(site.now())));
+    site.pass(570);
+    site.await(site.report("c", "group", Cause.CHANGE, lasting));
+    site.pass(1_800);
+
+    assertThat(site.pages).containsExactlyInAnyOrder("+db1", "+db2", "-db1");
+    assertThat(acks.of(site.firing("a", "db2").getFirst())).isPresent();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aResolvedGroupUndoesNoWordThatItsMemberHasMissed(boolean firesStill) {
+    start(2);
+    Sent ended = sent("db1");
+    Sent other = sent("db2");
+    report(ended, other);
+    site.pass(30);
+    site.cluster.isolate("a");
+    site.pass(30);
+    site.await(
+        site.report("b", "group", Cause.CHANGE, firesStill ? other : other.endingAt(site.now())));
+    site.pass(10);
+    report(ended.endingAt(site.now()));
+    site.cluster.heal();
+    site.pass(60);
+    assertThat(site.firesOn("db2")).hasSize(firesStill ? 2 : 0);
+
+    site.pass(900);
+    assertThat(site.firesOn("db2")).hasSize(firesStill ? 2 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN, true", "CHANGE, true", "ALL_RESOLVED, false"})
+  void aCutMessageEndsOnlyWhatItListsUnlessItSaysThatAllIsResolved(Cause cause, boolean fires) {
+    start(1);
+    Sent listed = sent("db1");
+    report(listed, sent("db2"));
+    site.pass(30);
+    site.await(site.report("a", "group", cause, 1, 0, listed.endingAt(site.now())));
+    site.pass(900);
+
+    assertThat(site.firesOn("db1")).isEmpty();
+    assertThat(site.firesOn("db2")).hasSize(fires ? 1 : 0);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UNKNOWN, true", "REPEAT, true", "UNKNOWN, false", "REPEAT, false"})
+  void theCopiesOfARefusedMessageAreNoRepeats(Cause cause, boolean byLimit) {
+    create(1);
+    site.cluster.setup.alertLimits = new AlertLimits.Bounds(0, 1, false, () -> false);
+    site.start();
+    Sent valid = sent("db1");
+    Sent refused = sent("db2");
+    for (int i = 0; i < 4; i++) {
+      site.await(
+          byLimit
+              ? site.report("a", "group", cause, valid, refused)
+              : site.report("a", "group", cause, 0, 1, valid));
+      site.pass(60);
+    }
+    site.await(site.report("a", "group", cause, valid));
+    site.pass(900);
+
+    assertThat(site.pages).contains("+db1").doesNotContain("-db1", "+db2");
   }
 
   @Test

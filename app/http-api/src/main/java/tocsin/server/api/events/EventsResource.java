@@ -117,6 +117,8 @@ public final class EventsResource {
         message.printed("groupKey"),
         message.printed("status").equals("resolved"),
         cause(message),
+        message.node().path("truncatedAlerts").asInt(),
+        errors.size(),
         firing,
         resolved);
   }
@@ -135,14 +137,11 @@ public final class EventsResource {
         alert.time("endsAt"));
   }
 
-  /// An alert that `max_alerts` has left out is not repeated, though it fires.
   private static Cause cause(EventJson message) {
-    if (message.node().path("truncatedAlerts").asInt() > 0) {
-      return Cause.CHANGE;
-    }
     return switch (message.printed("notification_reason")) {
       case "" -> Cause.UNKNOWN;
       case "repeat interval elapsed" -> Cause.REPEAT;
+      case "all alerts resolved" -> Cause.ALL_RESOLVED;
       default -> Cause.CHANGE;
     };
   }
