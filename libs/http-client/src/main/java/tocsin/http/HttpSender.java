@@ -277,8 +277,7 @@ public final class HttpSender {
       return response;
     }
     URI from = hop.request().url();
-    boolean movesRequest = response.status() != FOUND && response.status() != SEE_OTHER;
-    if (policy.fetchesResultPage() && LoginPages.isLogin(from, location.get(), movesRequest)) {
+    if (policy.fetchesResultPage() && LoginPages.isLogin(from, location.get())) {
       throw loginRequired();
     }
     Exchange.Raw last = redirected(hop.to(location.get()), response, policy);

@@ -16,8 +16,8 @@ import org.eclipse.jetty.util.UrlEncoded;
 /// Recognizes a proxy that wants a person to log in. Its page has a 2xx status, although the
 /// request has reached no receiver.
 ///
-/// A receiver may redirect to a result page too, and link back to itself. So a weak sign in a
-/// redirect counts only together with another one, or with the page that follows.
+/// A receiver's result page may have any words in its text and its URL, such as those of an alert
+/// about logins. So words count only on a page that could ask for a login.
 final class LoginPages {
   private static final String LOG_IN = "(log|sign)[-_ ]?(in|on)";
 
@@ -43,6 +43,12 @@ final class LoginPages {
               + LOG_IN
               + " (with|to continue)\\b");
 
+  /// A page without any of these can neither ask for a login nor lead to one by itself.
+  private static final Pattern MAY_ASK =
+      Pattern.compile(
+          "(?i)<(form|input|button|select|textarea|script)\\b"
+              + "|<meta\\s[^>]{0,2000}?\\bhttp-equiv\\s*=\\s*[\"']?refresh");
+
   /// A form, or a script that may build one.
   private static final Pattern INTERACTIVE = Pattern.compile("(?i)<(form|script)\\b");
 
@@ -61,17 +67,12 @@ final class LoginPages {
     return Pattern.compile("(?i)(?<![a-z])(" + alternatives + ")(?![a-z])");
   }
 
-  /// Whether a redirect alone shows a login, so that it need not be followed.
-  ///
-  /// @param movesRequest whether the status says that the receiver is at the new URL
-  static boolean isLogin(URI from, URI to, boolean movesRequest) {
+  /// Whether a redirect has the parameters of SAML or OAuth, so that it need not be followed.
+  static boolean isLogin(URI from, URI to) {
     Map<String, String> added = addedParameters(from, to);
-    boolean isNamed = adds(STRONG_WORD, from, to);
     return added.containsKey("SAMLRequest")
         || (added.containsKey("client_id")
-            && (added.containsKey("redirect_uri") || added.containsKey("response_type")))
-        || (isNamed && !movesRequest)
-        || (leadsBack(from, to) && (isNamed || adds(WEAK_WORD, from, to)));
+            && (added.containsKey("redirect_uri") || added.containsKey("response_type")));
   }
 
   /// Whether the page to which a redirect has led is a login.
@@ -89,10 +90,16 @@ final class LoginPages {
     return page(response).filter(ASKS_FOR_LOGIN.asPredicate()).isPresent();
   }
 
+  /// The text of a web page that could ask for a login.
   private static Optional<String> page(Exchange.Raw response) {
     String type = Objects.toString(response.headers().get(HttpHeader.CONTENT_TYPE), "");
     boolean isPage = response.status() / 100 == 2 && type.toLowerCase(Locale.ROOT).contains("html");
-    return isPage ? Optional.of(response.text()) : Optional.empty();
+    if (!isPage) {
+      return Optional.empty();
+    }
+    String text = response.text();
+    boolean mayAsk = response.headers().contains("Refresh") || MAY_ASK.matcher(text).find();
+    return mayAsk ? Optional.of(text) : Optional.empty();
   }
 
   private static boolean adds(Pattern word, URI from, URI to) {

@@ -227,15 +227,9 @@ final class HttpSenderTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "302, /login?next=%2Fpager",
-    "303, /oauth2/start?rd=https://public.example/pager?team=a",
-    "307, /authorize?client_id=1&redirect_uri=x",
-    "302, /sso?SAMLRequest=fZ",
-    "302, /users/sign_in",
-    "303, /login"
-  })
-  void aRedirectToALoginIsARefusalAndIsNotFollowed(int status, String location) throws Exception {
+  @CsvSource({"307, /authorize?client_id=1&redirect_uri=x", "302, /sso?SAMLRequest=fZ"})
+  void aRedirectToOauthOrSamlIsARefusalAndIsNotFollowed(int status, String location)
+      throws Exception {
     try (var sink = new Sink(Sink.reply(status, "Location: " + location + "\r\n", ""))) {
       assertThatThrownBy(() -> send("{}", sink.url() + "/pager"))
           .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
@@ -258,16 +252,21 @@ final class HttpSenderTest {
       delimiter = '|',
       textBlock =
           """
-          /portal | <title>Acme - Sign in</title>
-          /portal | <form><input type=email name=e></form>
-          /portal | <a href=/go>Sign in with Acme</a>
-          /portal | <button class=big>Log in</button>
-          /portal | <form><input type=hidden name=SAMLRequest></form>
-          /auth/start | <p>Welcome
-          /portal?next=/pager | <div id=app></div><script src=app.js></script>
+          302 | /login?next=%2Fpager | <form></form>
+          303 | /oauth2/start?rd=https://public.example/pager?team=a | <script src=app.js></script>
+          302 | /users/sign_in | <input name=q>
+          303 | /login | <META content="0; url=/go" http-equiv=Refresh>
+          303 | /portal | <title>Acme - Sign in</title><script src=app.js></script>
+          303 | /portal | <form><input type=email name=e></form>
+          303 | /portal | <form><button>Sign in with Acme</button></form>
+          303 | /portal | <button class=big>Log in</button>
+          303 | /portal | <form><input type=hidden name=SAMLRequest></form>
+          303 | /auth/start | <p>Welcome<form></form>
+          303 | /portal?next=/pager | <div id=app></div><script src=app.js></script>
           """)
-  void aLoginWithoutAPasswordFieldIsARefusal(String location, String page) throws Exception {
-    try (var sink = pageAt(303, location, page)) {
+  void aLoginWithoutAPasswordFieldIsARefusal(int status, String location, String page)
+      throws Exception {
+    try (var sink = pageAt(status, location, page)) {
       assertThatThrownBy(() -> send("{}", sink.url() + "/pager"))
           .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
     }
@@ -281,6 +280,10 @@ final class HttpSenderTest {
           303 | /done?back=/pager | <h1>Thanks</h1><a href=/pager>Back</a>
           302 | /done?next=%2Fpager | <h1>Ticket 7</h1><nav><a href=/login>Log in</a></nav>
           303 | /authors/blogin | <title>Saved</title><form><input name=q></form>
+          303 | /done?back=/pager | <h1>Thanks</h1><meta http-equiv=refresh content=5>
+          303 | /tickets/AUTH-12 | <title>Ticket</title><p>Created
+          303 | /tickets/LOGIN-12 | <title>Sign-in errors</title>
+          302 | /tickets/12-sso-is-down?back=/pager | <h2>Nobody can log in with SSO</h2>
           """)
   void aResultPageIsNoLogin(int status, String location, String page) throws Exception {
     try (var sink = pageAt(status, location, page)) {
@@ -288,8 +291,21 @@ final class HttpSenderTest {
     }
   }
 
+  @Test
+  void aHeadingAboutLoginsIsARefusalOnlyOnAPageThatCouldAskForOne() throws Exception {
+    String page = "<h1>Ticket 11 created: Login errors are high</h1>";
+    String type = "Content-Type: text/html\r\n";
+    try (var sink =
+        new Sink(
+            Sink.reply(200, type, page), Sink.reply(200, type + "Refresh: 0; url=/go\r\n", page))) {
+      assertThat(send("{}", sink.url()).status()).isEqualTo(200);
+      assertThatThrownBy(() -> send("{}", sink.url()))
+          .isInstanceOfSatisfying(IOException.class, HttpSenderTest::assertIsLogin);
+    }
+  }
+
   @ParameterizedTest
-  @CsvSource({"302, /auth/hook", "308, /sso/hook"})
+  @CsvSource({"302, /auth/hook", "302, /sso/hook", "308, /sso/hook"})
   void aReceiverMayMoveToAPathThatLooksLikeALogin(int status, String location) throws Exception {
     Sink.Reply moved = Sink.reply(status, "Location: " + location + "\r\n", "");
     try (var sink = new Sink(moved, Sink.json(200, "{}"))) {
