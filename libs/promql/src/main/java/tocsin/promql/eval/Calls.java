@@ -72,7 +72,9 @@ final class Calls {
       case "vector" -> Scalars.asVector(scalar(call, 0));
       case "timestamp" -> timestamp(call);
       case "start_timestamp" -> startTimestamp(call);
-      case "absent" -> Absence.instant(call, argument(call, 0), compiler.hidden());
+      case "absent" ->
+          Absence.instant(
+              call, compiler.withoutStandby(() -> argument(call, 0)), compiler.hidden());
       case "sort" -> Sorting.byValue(call, argument(call, 0), false);
       case "sort_desc" -> Sorting.byValue(call, argument(call, 0), true);
       case "sort_by_label" -> Sorting.byLabels(call, argument(call, 0), false);
@@ -176,7 +178,10 @@ final class Calls {
     }
     return switch (name) {
       case "absent_over_time" ->
-          Absence.overTime(call, compiler.range(plain(call, 0)), compiler.hidden());
+          Absence.overTime(
+              call,
+              compiler.withoutStandby(() -> compiler.range(plain(call, 0))),
+              compiler.hidden());
       case "quantile_over_time" -> quantileOverTime(call);
       case "integral" -> integral(call);
       case "predict_linear" -> prediction(call);

@@ -4,9 +4,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import tocsin.labels.ReplicaLabels;
 import tocsin.promql.HiddenLabels;
-import tocsin.promql.ast.Aggregator;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
 import tocsin.promql.ast.ValueType;
@@ -15,6 +16,10 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.window.RangeFunction;
 
 /// Compiles an expression to nodes. Identical subexpressions share a node.
+///
+/// Each replica of an HA pair has its own series for a loopback target. Where those would count
+/// twice, or one could make up for the other, selectors leave out the standby's. That is decided
+/// before any filter, so the result is that of the elected replica, whatever the values are.
 final class Compiler {
   private final SeriesSource source;
   private final PlanCaches caches;
@@ -26,6 +31,7 @@ final class Compiler {
   private final Map<String, VectorNode> shared = new HashMap<>();
   private final List<CachedSelector> selections = new ArrayList<>();
   private boolean findsResets;
+  private boolean skipsStandby;
 
   Compiler(
       PlanCaches caches,
@@ -75,7 +81,8 @@ final class Compiler {
   }
 
   private CachedSelector cached(Expr.VectorSelector selector) {
-    var cached = new CachedSelector(source, selector.matchers(), findsResets);
+    boolean skips = skipsStandby && !ReplicaLabels.asksForStandby(selector.matchers());
+    var cached = new CachedSelector(source, selector.matchers(), findsResets, skips);
     selections.add(cached);
     return cached;
   }
@@ -83,7 +90,7 @@ final class Compiler {
   VectorNode vector(Expr given) {
     Expr expr = Expr.bare(given);
     String text = SubexpressionCache.key(expr);
-    String key = findsResets + text;
+    String key = findsResets + " " + skipsStandby + text;
     if (occurrences.getOrDefault(text, 0) < 2) {
       return common(expr, key);
     }
@@ -101,6 +108,19 @@ final class Compiler {
     findsResets = onlyTotals;
     VectorNode node = vector(expr);
     findsResets = before;
+    return node;
+  }
+
+  /// Compiles an operand without the own hosts of standby replicas.
+  <T> T withoutStandby(Supplier<T> operand) {
+    return skippingStandby(true, operand);
+  }
+
+  private <T> T skippingStandby(boolean skips, Supplier<T> operand) {
+    boolean before = skipsStandby;
+    skipsStandby = skips;
+    T node = operand.get();
+    skipsStandby = before;
     return node;
   }
 
@@ -212,12 +232,14 @@ final class Compiler {
   }
 
   private VectorNode aggregate(Expr.Aggregate aggregate) {
-    VectorNode operand = vector(aggregate.operand());
-    Aggregator aggregator = aggregate.aggregator();
-    if (!aggregator.selects() && aggregator != Aggregator.MIN && aggregator != Aggregator.MAX) {
-      operand =
-          OneReplica.of(operand, !aggregate.grouping().without(), aggregate.grouping().labels());
-    }
+    Expr.Grouping grouping = aggregate.grouping();
+    boolean dropsInstance = grouping.without() == grouping.labels().contains("instance");
+    boolean skips =
+        switch (aggregate.aggregator()) {
+          case MIN, MAX, GROUP -> skipsStandby && !dropsInstance;
+          default -> skipsStandby || (dropsInstance && !aggregate.aggregator().selects());
+        };
+    VectorNode operand = skippingStandby(skips, () -> vector(aggregate.operand()));
     Expr parameter = aggregate.parameter().orElse(null);
     boolean number = parameter != null && parameter.type() == ValueType.SCALAR;
     return new AggregateNode(
@@ -238,17 +260,24 @@ final class Compiler {
     Operator operator = binary.operator();
     // A sum or a difference compares the counter reset hints of its operands, which need buckets.
     boolean onlyTotals = findsResets && operator != Operator.ADD && operator != Operator.SUB;
-    VectorNode left = vector(binary.left(), onlyTotals);
-    VectorNode right = vector(binary.right(), onlyTotals);
-    if (SetJoin.handles(operator)) {
-      return new SetJoin(binary, left, right, constant.all());
-    }
     Expr.Matching matching = binary.matching();
-    if (matching.cardinality() != Expr.Cardinality.MANY_TO_ONE) {
-      left = OneReplica.of(left, matching.on(), matching.labels());
-    }
-    if (matching.cardinality() != Expr.Cardinality.ONE_TO_MANY) {
-      right = OneReplica.of(right, matching.on(), matching.labels());
+    boolean dropsInstance = matching.on() != matching.labels().contains("instance");
+    // A side that allows one series for each match takes the elected replica's. So does the side of
+    // `unless` that removes results.
+    boolean isSet = SetJoin.handles(operator);
+    boolean oneLeft = !isSet && matching.cardinality() != Expr.Cardinality.MANY_TO_ONE;
+    boolean oneRight =
+        isSet
+            ? operator == Operator.UNLESS
+            : matching.cardinality() != Expr.Cardinality.ONE_TO_MANY;
+    VectorNode left =
+        skippingStandby(
+            skipsStandby || (dropsInstance && oneLeft), () -> vector(binary.left(), onlyTotals));
+    VectorNode right =
+        skippingStandby(
+            skipsStandby || (dropsInstance && oneRight), () -> vector(binary.right(), onlyTotals));
+    if (isSet) {
+      return new SetJoin(binary, left, right, constant.all());
     }
     return new Joins.OfVectors(binary, left, right, delayed(), constant.all());
   }

@@ -1,7 +1,6 @@
 package tocsin.promql.eval;
 
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.maths.GoMath;
@@ -23,7 +22,7 @@ final class Scalars {
     return switch (call.function().name()) {
       case "pi" -> constant(Math.PI);
       case "time" -> time();
-      case "scalar" -> single(OneReplica.of(compiler.vector(call.argument(0)), true, List.of()));
+      case "scalar" -> single(compiler.withoutStandby(() -> compiler.vector(call.argument(0))));
       case "start" -> ofQuery(asked -> asked.steps().start() / 1e3);
       case "end" -> ofQuery(asked -> asked.end() / 1e3);
       case "step" -> ofQuery(asked -> asked.steps().step() / 1e3);
