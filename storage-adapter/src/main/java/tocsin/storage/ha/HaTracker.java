@@ -282,8 +282,8 @@ public final class HaTracker {
     /// none.
     private @Nullable Target up;
 
-    /// The job of the request's first `up`.
-    private @Nullable Labels firstJob;
+    /// The target of the request's first stored `up`.
+    private OptionalLong firstTarget = OptionalLong.empty();
 
     /// The timestamp up to which the current series may be dropped, if it is a standby's.
     private OptionalLong coveredUntil = OptionalLong.empty();
@@ -306,13 +306,18 @@ public final class HaTracker {
 
     @Override
     public boolean accept(SeriesLabels labels) throws RefusedSeriesException {
+      boolean isStored = isStored(labels);
+      if (isStored && labels.isUp()) {
+        long target = SharedRequests.idOf(labels.decoded());
+        firstTarget = OptionalLong.of(firstTarget.orElse(target));
+        sharedRequests.note(target, firstTarget.getAsLong());
+      }
+      return isStored;
+    }
+
+    private boolean isStored(SeriesLabels labels) throws RefusedSeriesException {
       current = null;
       up = null;
-      if (labels.isUp()) {
-        Labels job = SharedRequests.jobOf(labels::value);
-        firstJob = firstJob == null ? job : firstJob;
-        sharedRequests.note(firstJob, job);
-      }
       String label = settings.replicaLabelOf(defaults, labels::value);
       if (label.isEmpty()) {
         return true;

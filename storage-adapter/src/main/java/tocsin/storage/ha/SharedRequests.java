@@ -1,65 +1,64 @@
 package tocsin.storage.ha;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.UnaryOperator;
 import tocsin.labels.Labels;
-import tocsin.labels.LabelsBuilder;
 
-/// Groups the jobs whose `up` series have come in the same requests, directly or through a third
-/// job. Unless a relay has mixed them, one server scrapes them all. Thread-safe.
+/// Links the targets whose `up` series have come in the same requests, directly or through a third
+/// target. One server scrapes them all, or a relay has mixed them. Thread-safe.
 public final class SharedRequests {
-  /// The labels that name a job. Two servers may each have a job of one name.
-  public static final List<String> NAMES = List.of("job", "cluster", "prometheus");
-
-  /// Further jobs belong to no group.
-  private static final int MAX_JOBS = 5_000;
+  /// Further targets get no link.
+  private static final int MAX_TARGETS = 20_000;
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /// For each job, the first of its group.
-  private final Map<Labels, Labels> groups = new HashMap<>();
+  /// The targets of a group form a tree. This leads from each towards its root.
+  private final Map<Long, Long> parents = new HashMap<>();
 
-  /// The job of an `up`.
-  public static Labels jobOf(UnaryOperator<String> labelValue) {
-    var job = new LabelsBuilder();
-    NAMES.forEach(name -> job.set(name, labelValue.apply(name)));
-    return job.build();
+  private final Map<Long, Long> newLinks = new HashMap<>();
+
+  /// The ID of the target with this stored `up`. A sample's value can hold it exactly.
+  public static long idOf(Labels up) {
+    return up.fingerprintBits() >>> 11;
   }
 
-  /// Notes that one request had both jobs.
-  void note(Labels job, Labels other) {
-    if (job.equals(other)) {
-      return;
-    }
+  /// Notes that one request had both targets.
+  void note(long target, long other) {
     lock.lock();
     try {
-      Labels a = groups.getOrDefault(job, job);
-      Labels b = groups.getOrDefault(other, other);
-      if (!a.equals(b) && groups.size() < MAX_JOBS) {
-        Labels first = a.compareTo(b) < 0 ? a : b;
-        groups.put(job, a);
-        groups.put(other, b);
-        groups.replaceAll((_, group) -> group.equals(a) || group.equals(b) ? first : group);
+      long a = rootOf(target);
+      long b = rootOf(other);
+      if (a != b && parents.size() < MAX_TARGETS) {
+        parents.put(a, b);
+        newLinks.put(a, b);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /// For each job that has shared a request, the first of its group.
+  private long rootOf(long target) {
+    long root = target;
+    for (Long parent = parents.get(root); parent != null; parent = parents.get(root)) {
+      root = parent;
+    }
+    parents.replace(target, root);
+    return root;
+  }
+
+  /// The links since the last call, each from one target to another.
   ///
-  /// @param forgets whether to begin again, so that removed jobs make room
-  public Map<Labels, Labels> groups(boolean forgets) {
+  /// @param forgets whether to begin again, so that removed targets make room
+  public Map<Long, Long> takeLinks(boolean forgets) {
     lock.lock();
     try {
-      Map<Labels, Labels> copy = Map.copyOf(groups);
+      Map<Long, Long> links = Map.copyOf(newLinks);
+      newLinks.clear();
       if (forgets) {
-        groups.clear();
+        parents.clear();
       }
-      return copy;
+      return links;
     } finally {
       lock.unlock();
     }

@@ -6,6 +6,7 @@ import static tocsin.simulation.ProblemSite.rule;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -285,8 +286,12 @@ final class InferredSourcesTest {
   @ValueSource(strings = {"host", "replica", "namespace", "team", "zone"})
   void aLabelOfTargetsIsNoServer(String label) {
     site = new ProblemSite(1, ROUTES, "{}", RULES.replace("full > 0", "up == 0"));
+    if (label.equals("team")) {
+      site.requests = Optional.of(_ -> "one server");
+    }
     for (int i = 0; i < 4; i++) {
-      // A team has jobs of its own, and a zone's targets end with stale markers.
+      // A team's jobs share their requests with others, and a zone's targets end with stale
+      // markers.
       String value = "v" + (label.equals("host") ? i : i / 2);
       String job = label.equals("team") ? value : "node";
       site.series.put(LAPTOP.with("job", job).with("instance", "i" + i).with(label, value), 1.0);

@@ -6,11 +6,13 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
@@ -55,6 +57,9 @@ final class ProblemSite implements AutoCloseable {
 
   /// What senders send at each step.
   final Map<Labels, Double> series = new TreeMap<>();
+
+  /// If set, the series arrive by remote write, in one request for each result of this function.
+  Optional<Function<Labels, String>> requests = Optional.empty();
 
   final Set<Labels> posted = new TreeSet<>();
 
@@ -168,11 +173,20 @@ final class ProblemSite implements AutoCloseable {
 
   private void sendTo(SimMember member) {
     long millis = cluster.time.now().toEpochMilli();
-    var _ =
-        member.write(
-            series.entrySet().stream()
-                .map(each -> new Sample(each.getKey(), millis, each.getValue()))
-                .toList());
+    List<Sample> samples =
+        series.entrySet().stream()
+            .map(each -> new Sample(each.getKey(), millis, each.getValue()))
+            .toList();
+    if (requests.isEmpty()) {
+      var _ = member.write(samples);
+    } else {
+      var byRequest = new TreeMap<String, List<Sample>>();
+      samples.forEach(each ->
+          byRequest
+              .computeIfAbsent(requests.get().apply(each.labels()), _ -> new ArrayList<>())
+              .add(each));
+      byRequest.values().forEach(each -> RemoteWrites.send(member, each));
+    }
     if (refusesPosts) {
       member.member().postRefused("10.0.0.7", "401 (Unauthorized)");
       return;

@@ -13,6 +13,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -26,12 +28,13 @@ import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.eval.Result;
 import tocsin.rules.SampleSink.Sample;
 import tocsin.rules.memory.MemorySeries;
-import tocsin.storage.codec.ProtoOut;
-import tocsin.storage.codec.SeriesProto;
 
 /// Three members without settings get the samples of random senders, which undergo ordinary
 /// changes. The reference evaluates each server's rules on that server's own series. Nothing pages
-/// or resolves that does not there, and only a dead server raises an alarm.
+/// or resolves that does not there, and only a dead server raises an urgent alarm.
+///
+/// Removed targets look like a server that has died behind a relay. The alerts of both end, and
+/// both get a warning if `cluster` names them.
 @Tag("long")
 final class RandomSendersTest {
   private static final String ROUTES =
@@ -68,7 +71,12 @@ final class RandomSendersTest {
   private final Map<String, String> expected = new TreeMap<>();
 
   private final Map<String, String> got = new TreeMap<>();
-  private final List<Labels> alarms = new ArrayList<>();
+
+  /// The name, severity and `cluster` of each alarm that was delivered, and of those that are due.
+  private final Set<String> alarms = new TreeSet<>();
+
+  private final Set<String> warnings = new TreeSet<>();
+  private final Set<String> ownHostPages = new TreeSet<>();
 
   static LongStream seeds() {
     long first = Long.getLong("tocsin.seed", 0);
@@ -85,6 +93,7 @@ final class RandomSendersTest {
   void pagesAreThoseOfEachServer(long seed) {
     start(seed);
     pass(5);
+    servers.stream().filter(RandomServer::hasTwoOwnHosts).forEach(pair -> failOwnHosts(pair, seed));
     for (int i = 0; i < CHANGES; i++) {
       changeIncident();
       pass(3);
@@ -93,21 +102,62 @@ final class RandomSendersTest {
     }
     pass(8);
     assertThat(got).as("seed %d: %s", seed, story).isEqualTo(expected);
-    assertThat(alarms).as("seed %d: %s", seed, story).isEmpty();
+    assertThat(alarms).as("seed %d: %s", seed, story).containsExactlyInAnyOrderElementsOf(warnings);
 
     RandomServer dead = pick(servers);
     if (dead.sendsUp && !dead.external.isEmpty() && canBeToldApart(dead)) {
-      story.add(dead.name + " dies");
-      Map<String, String> before = Map.copyOf(got);
-      dead.stopped.addAll(dead.replicas);
-      pass(12);
-      assertThat(alarms).as("seed %d: %s", seed, story).isNotEmpty();
-      assertThat(got).as("seed %d: %s", seed, story).isEqualTo(before);
+      die(dead, seed);
     }
   }
 
-  /// A server that began beside others is known only by a conventional label, or by a job that runs
-  /// under another value.
+  /// Fills the disk of each replica's host in turn. Every rule pages for the elected one, whichever
+  /// way it compares, and only `min` for the standby.
+  private void failOwnHosts(RandomServer pair, long seed) {
+    var pages = new ArrayList<Set<String>>();
+    for (String replica : pair.replicas) {
+      ownHostPages.clear();
+      pair.failing.add(replica);
+      pass(2);
+      pair.failing.clear();
+      pass(2);
+      pages.add(Set.copyOf(ownHostPages));
+    }
+    assertThat(pages)
+        .as("seed %d: %s", seed, story)
+        .containsExactlyInAnyOrder(pair.ownHostRules().keySet(), Set.of("OwnMinimum"));
+  }
+
+  private void die(RandomServer dead, long seed) {
+    story.add(dead.name + " dies");
+    Map<String, String> before = Map.copyOf(got);
+    alarms.clear();
+    dead.stopped.addAll(dead.replicas);
+    pass(15);
+    boolean looksRemoved =
+        hasRelay && servers.stream().anyMatch(other -> other != dead && other.sendsUp);
+    if (!looksRemoved) {
+      assertThat(alarms).as("seed %d: %s", seed, story).isNotEmpty();
+      assertThat(got).as("seed %d: %s", seed, story).isEqualTo(before);
+      return;
+    }
+    assertThat(got).as("seed %d: %s", seed, story).isEqualTo(expected);
+    assertThat(alarms)
+        .as("seed %d: %s", seed, story)
+        .containsExactlyInAnyOrderElementsOf(
+            warningsAbout(dead.targets.stream().map(target -> dead.sent("", target)).toList()));
+  }
+
+  /// The warnings for targets that stop while their sender goes on, and leave no other with their
+  /// `cluster`.
+  private static Set<String> warningsAbout(List<Labels> stopped) {
+    return stopped.stream()
+        .flatMap(target -> target.find("cluster").stream())
+        .map(value -> "TocsinSourceSilent warning " + value)
+        .collect(Collectors.toSet());
+  }
+
+  /// A server that began beside others is known only by a conventional label, or by another value
+  /// of its label.
   private boolean canBeToldApart(RandomServer server) {
     return serverLabel.equals("cluster")
         || servers.size() == 1
@@ -122,11 +172,23 @@ final class RandomSendersTest {
     var rules = new StringBuilder("groups:\n- name: all\n  interval: 15s\n  rules:\n");
     for (String name : List.of("eu", "us").subList(0, random.nextInt(1, 3))) {
       var server = new RandomServer(name, Labels.of(serverLabel, name), random);
-      for (int i = 0; i < 2 && random.nextBoolean(); i++) {
-        server.addJob(
-            "old" + name + i, i == 0 ? Labels.of("cluster", name + "-cache") : Labels.EMPTY);
+      if (random.nextBoolean()) {
+        server.addJob("cache" + name, "old-cache", Labels.of("cluster", name + "-cache"));
+      }
+      if (random.nextBoolean()) {
+        server.addJob("batch" + name, "old-batch", Labels.EMPTY);
+      }
+      if (random.nextBoolean()) {
+        server.addJob("rack", "kept-rack", Labels.of("rack", name + "-1"));
+        server.addJob("rack", "old-rack", Labels.of("rack", name + "-2"));
       }
       servers.add(server);
+      server
+          .ownHostRules()
+          .forEach((alert, text) ->
+              rules.append(
+                  "  - {alert: %s, expr: '%s', for: 30s, labels: {of: %s}}\n"
+                      .formatted(alert, text, name)));
       server
           .rules()
           .forEach((alert, text) ->
@@ -137,7 +199,14 @@ final class RandomSendersTest {
     cluster.setup.deliverTo((_, sent) -> {
       for (Alert alert : sent.alerts()) {
         if (alert.name().startsWith("Tocsin")) {
-          alarms.add(alert.labels());
+          alarms.add(
+              String.join(
+                  " ",
+                  alert.name(),
+                  alert.labels().get("severity"),
+                  alert.labels().get("cluster")));
+        } else if (alert.name().startsWith("Own")) {
+          ownHostPages.add(alert.name());
         } else {
           got.merge(
               key(alert.name(), alert.labels()),
@@ -182,12 +251,16 @@ final class RandomSendersTest {
       }
       case 1 -> {
         server.addJob(
-            "new" + server.name + number, pick(List.of(Labels.EMPTY, Labels.of("team", "a"))));
+            "new" + server.name + number,
+            "new" + number,
+            pick(List.of(Labels.EMPTY, Labels.of("team", "a"))));
         story.add(server.name + " gets a job");
       }
       case 2 -> {
-        server.targets.removeIf(target -> target.get("job").startsWith("old"));
-        story.add(server.name + " loses its old jobs");
+        List<Labels> old = server.targets.stream().filter(RandomServer::isOld).toList();
+        server.targets.removeAll(old);
+        warnings.addAll(server.sendsUp ? warningsAbout(old) : Set.of());
+        story.add(server.name + " loses " + old);
       }
       case 3 -> {
         // Nothing shows that series without `up` belong to the same target.
@@ -279,21 +352,10 @@ final class RandomSendersTest {
     if (samples.isEmpty()) {
       return;
     }
-    var request = new ProtoOut(256);
-    samples.forEach((labels, value) -> {
-      var pairs = new ArrayList<String>();
-      labels.forEachLabel((name, text) -> pairs.addAll(List.of(name, text)));
-      ProtoOut series = SeriesProto.series(pairs.toArray(String[]::new));
-      SeriesProto.addSample(series, cluster.time.now().toEpochMilli(), value);
-      request.message(1, series);
-    });
-    cluster
-        .balance(random)
-        .ifPresent(member -> {
-          var _ =
-              member.call(
-                  () -> member.member().ingestion().remoteWrite().writeV1(request.toBytes()));
-        });
+    long now = cluster.time.now().toEpochMilli();
+    var request = new ArrayList<Sample>();
+    samples.forEach((labels, value) -> request.add(new Sample(labels, now, value)));
+    cluster.balance(random).ifPresent(member -> RemoteWrites.send(member, request));
   }
 
   /// The alerts of two replicas are one, as in Alertmanager.

@@ -28,6 +28,9 @@ final class RandomServer {
   /// The hosts whose pools are full.
   final List<String> busy = new ArrayList<>();
 
+  /// The replicas whose own host has no free space.
+  final List<String> failing = new ArrayList<>();
+
   RandomServer(String name, Labels external, SplittableRandom random) {
     this.name = name;
     this.external = external;
@@ -38,17 +41,22 @@ final class RandomServer {
       replicas = random.nextBoolean() ? List.of("") : List.of(name + "-0", name + "-1");
     }
     sendsUp = isSharded || random.nextInt(5) > 0;
-    addJob("web", Labels.EMPTY);
-    addJob("db", Labels.EMPTY);
+    addJob("web", "web", Labels.EMPTY);
+    addJob("db", "db", Labels.EMPTY);
     if (!isSharded && random.nextBoolean()) {
       targets.add(Labels.of("job", "node", "instance", LOOPBACK));
     }
   }
 
-  void addJob(String job, Labels own) {
+  void addJob(String job, String hosts, Labels own) {
     for (int i = 0; i < 2; i++) {
-      targets.add(own.with("job", job).with("instance", name + "-" + job + i));
+      targets.add(own.with("job", job).with("instance", name + "-" + hosts + i));
     }
+  }
+
+  /// Whether a target has been shut down, and is about to be removed.
+  static boolean isOld(Labels target) {
+    return target.get("instance").contains("-old-");
   }
 
   /// The machine behind a target.
@@ -77,8 +85,10 @@ final class RandomServer {
     if (job.equals("db")) {
       samples.put(target.with("__name__", "connections_" + name), 30.0);
     }
-    // The hosts of a job that is about to be removed have been shut down.
-    samples.put(target.with("__name__", "full_" + name), isBusy || job.startsWith("old") ? 1.0 : 0);
+    samples.put(target.with("__name__", "full_" + name), isBusy || isOld(target) ? 1.0 : 0);
+    if (job.equals("node")) {
+      samples.put(target.with("__name__", "free_" + name), failing.contains(replica) ? 10.0 : 900);
+    }
     samples.put(target.with("__name__", "info_" + name), 1.0);
     long uptime = Math.floorMod(host(replica, target).hashCode(), 7) * 10_000L + seconds;
     samples.put(target.with("__name__", "requests_" + name), 10.0 * uptime);
@@ -109,6 +119,23 @@ final class RandomServer {
     var named = new LinkedHashMap<String, String>();
     rules.forEach((alert, text) -> named.put(alert + "_" + name, text.replace("@", name)));
     return named;
+  }
+
+  /// Whether two replicas each scrape their own host.
+  boolean hasTwoOwnHosts() {
+    return replicas.size() == 2
+        && targets.stream().anyMatch(each -> each.get("instance").equals(LOOPBACK));
+  }
+
+  /// Rules on the own hosts, whose results depend on which replica is elected.
+  Map<String, String> ownHostRules() {
+    var rules = new LinkedHashMap<String, String>();
+    rules.put("OwnLowSum", "sum(free_@) < 50");
+    rules.put("OwnHighAverage", "avg(1000 - free_@) > 950");
+    rules.put("OwnNoneLeft", "absent(free_@ > 50) and on () free_@");
+    rules.put("OwnMinimum", "min(free_@) < 50");
+    rules.replaceAll((_, text) -> text.replace("@", name));
+    return rules;
   }
 
   @Override

@@ -931,7 +931,7 @@ components:
             properties:
               name: {type: string}
               labels: {type: object, additionalProperties: {type: string}}
-              state: {type: string, enum: [sending, waiting, silent, unwatched, excluded, retired]}
+              state: {type: string, enum: [sending, waiting, silent, stopped, unwatched, excluded, retired]}
               lastSampleAt: {type: string, format: date-time}
               delaySeconds: {type: number}
               series: {type: integer}

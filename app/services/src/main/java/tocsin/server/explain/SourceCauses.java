@@ -124,12 +124,13 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
     Stream<Cause> silent =
         report.sources().stream()
             .filter(each ->
-                each.state() == SourceReport.State.SILENT
+                (each.state() == SourceReport.State.SILENT
+                        || each.state() == SourceReport.State.STOPPED)
                     && LiveData.mayMatch(matchers, each.labels()))
             .filter(each ->
                 rules.stream()
                     .anyMatch(rule -> each.files().contains(SourceGroups.writtenFile(rule.file()))))
-            .map(each -> new Cause(Reason.SOURCE_SILENT, "The " + silence(each)));
+            .map(each -> new Cause(Reason.SOURCE_SILENT, note(each)));
     boolean runPerSource =
         rules.stream().anyMatch(rule -> !SourceGroups.sourceIn(rule.file()).isEmpty());
     Stream<Cause> problems =
@@ -165,6 +166,16 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
             new Cause(
                 Reason.SOURCE_SILENT,
                 "a rule that reads no series ends with its source, and the " + silence(each)));
+  }
+
+  private static String note(SourceReport.Source quiet) {
+    if (quiet.state() == SourceReport.State.SILENT) {
+      return "The " + silence(quiet);
+    }
+    return "Alerts of the targets with %s end because their samples stopped%s, which does not show a recovery"
+        .formatted(
+            quiet.name(),
+            quiet.lastSample().map(at -> " at " + DeliveryStatus.time(at)).orElse(""));
   }
 
   private static String silence(SourceReport.Source silent) {

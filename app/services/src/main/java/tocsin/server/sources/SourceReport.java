@@ -21,6 +21,8 @@ public record SourceReport(List<Source> sources, List<SourceProblem> problems) {
     /// It is overdue, but this member has not been able to receive for the whole timeout.
     WAITING,
     SILENT,
+    /// Its targets have stopped, while others from the same write requests go on.
+    STOPPED,
     /// It sends no `up` and is not expected, the timeout is off, or its silence needs no alert.
     UNWATCHED,
     /// No entry of `per_source` allows it.

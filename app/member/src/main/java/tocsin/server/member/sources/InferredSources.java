@@ -23,8 +23,8 @@ import tocsin.promql.source.SourceException;
 /// Tells servers apart with no setting. One thread calls [#search]; any may read the result.
 ///
 /// The values of `cluster` and `prometheus` always name a source. Another label does once all
-/// targets with one of its values have stopped, if one of their jobs runs under another value, or
-/// if all targets once had that value.
+/// targets with one of its values have stopped, if other targets go on with another value, or if
+/// all targets once had that value.
 final class InferredSources {
   static final List<String> NAMES = List.of("cluster", "prometheus");
 
@@ -174,7 +174,7 @@ final class InferredSources {
         explained.addAll(own);
       } else if (!label.isEmpty()
           && found.size() < MAX_SOURCES
-          && (remembered.contains(label) || runsElsewhere(own, label.name(0), missed))) {
+          && (remembered.contains(label) || hasOtherValues(own, label.name(0), missed))) {
         explained.addAll(own);
         found.add(source);
       }
@@ -197,13 +197,12 @@ final class InferredSources {
     return all;
   }
 
-  /// Whether a job of some targets goes on under another value. A value that only one target has is
-  /// more likely the name of its host.
-  private boolean runsElsewhere(List<ScrapedTarget> stopped, String name, long after) {
-    Set<String> jobs = stopped.stream().map(ScrapedTarget::job).collect(Collectors.toSet());
+  /// Whether targets go on with another value of a label. A value that only one target has is more
+  /// likely the name of its host.
+  private boolean hasOtherValues(List<ScrapedTarget> stopped, String name, long after) {
     return stopped.size() > 1
         && recentTargets.stream()
-            .filter(other -> other.last() > after && !other.hasEnded())
-            .anyMatch(other -> other.labels().has(name) && jobs.contains(other.job()));
+            .anyMatch(
+                other -> other.last() > after && !other.hasEnded() && other.labels().has(name));
   }
 }

@@ -2,23 +2,20 @@ package tocsin.server.member.sources;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
 import tocsin.promql.ExporterLabels;
 import tocsin.promql.SourceSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
-import tocsin.storage.ha.SharedRequests;
 
-/// Finds out whether targets that have stopped are gone on purpose. Not thread-safe.
+/// Finds out what the samples say about targets that have stopped. Not thread-safe.
 final class PlannedEnds {
   /// A source's targets are those with an `up` in this time before its last sample.
   private static final long LAST_SCRAPES = Duration.ofMinutes(5).toMillis();
@@ -49,9 +46,9 @@ final class PlannedEnds {
     REMOVED,
     /// Most of its targets have begun in another source.
     RENAMED,
-    /// Its jobs have been removed from a server that goes on, which writes no stale markers for
-    /// them.
-    JOBS_REMOVED
+    /// Its targets came in the same requests as one that has outlived them. Either they were
+    /// removed without stale markers, or their server has died behind a relay.
+    SENDER_GOES_ON
   }
 
   private record Answer(Instant lastSample, Instant next, End end) {}
@@ -82,7 +79,7 @@ final class PlannedEnds {
   }
 
   private static boolean isFinal(Answer answer) {
-    return answer.end() == End.JOBS_REMOVED
+    return answer.end() == End.SENDER_GOES_ON
         ? answer.next().isAfter(answer.lastSample().plusMillis(2 * OUTLIVING))
         : answer.end() != End.UNEXPLAINED;
   }
@@ -104,7 +101,7 @@ final class PlannedEnds {
       if (isRenamed(unfinished, all, isOwn, last)) {
         return End.RENAMED;
       }
-      return areJobsRemoved(unfinished, all, last, until) ? End.JOBS_REMOVED : End.UNEXPLAINED;
+      return senderGoesOn(unfinished, all, last, until) ? End.SENDER_GOES_ON : End.UNEXPLAINED;
     }
   }
 
@@ -133,35 +130,12 @@ final class PlannedEnds {
     return 2 * returned.size() > addresses.size();
   }
 
-  /// A relay may put the targets of two servers into one request. So it is not enough that the
-  /// stopped targets shared one with a living target: no job that stopped with them may go on.
-  private boolean areJobsRemoved(
+  private boolean senderGoesOn(
       List<ScrapedTarget> stopped, List<ScrapedTarget> all, long last, long now)
       throws SourceException {
-    Set<Labels> own = stopped.stream().map(PlannedEnds::jobOf).collect(Collectors.toSet());
-    Set<Labels> companions =
-        SenderFacts.companions(store, own, last - Sources.MEMORY.toMillis(), now);
     long after = last + Math.min(OUTLIVING, (now - last) / 2);
-    var stoppedJobs = new HashSet<String>();
-    var livingJobs = new HashSet<String>();
-    boolean serverLives = false;
-    for (ScrapedTarget target : all) {
-      boolean isCompanion = companions.contains(jobOf(target));
-      if (target.hasEnded()) {
-        continue;
-      }
-      if (target.last() > after) {
-        livingJobs.add(target.job());
-        serverLives |= isCompanion;
-      } else if (isCompanion && Math.abs(target.last() - last) <= target.interval()) {
-        stoppedJobs.add(target.job());
-      }
-    }
-    stopped.forEach(target -> stoppedJobs.add(target.job()));
-    return serverLives && Collections.disjoint(stoppedJobs, livingJobs);
-  }
-
-  private static Labels jobOf(ScrapedTarget target) {
-    return SharedRequests.jobOf(target.labels()::get);
+    Set<Long> companions =
+        SenderFacts.companions(store, stopped, last - Sources.MEMORY.toMillis(), now);
+    return all.stream().anyMatch(each -> each.last() > after && companions.contains(each.id()));
   }
 }

@@ -9,6 +9,7 @@ import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.promql.value.SampleBuffer;
 import tocsin.promql.value.StaleMarker;
+import tocsin.storage.ha.SharedRequests;
 
 /// What the last samples of an `up` say. Times are in epoch milliseconds.
 ///
@@ -39,8 +40,8 @@ record ScrapedTarget(
     return found;
   }
 
-  String job() {
-    return labels.get("job");
+  long id() {
+    return SharedRequests.idOf(labels);
   }
 
   /// Whether it has a sample in a range. Blocks.

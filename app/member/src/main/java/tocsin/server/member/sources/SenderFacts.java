@@ -1,12 +1,15 @@
 package tocsin.server.member.sources;
 
+import com.google.common.collect.ImmutableSet;
+import com.google.common.graph.GraphBuilder;
+import com.google.common.graph.MutableGraph;
+import com.google.common.graph.Traverser;
+import com.google.common.primitives.Longs;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import tocsin.config.settings.Sources;
 import tocsin.labels.Labels;
@@ -16,12 +19,13 @@ import tocsin.promql.SourceSeries;
 import tocsin.promql.WithoutOwnSeries;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
+import tocsin.promql.value.SampleBuffer;
 import tocsin.rules.SampleSink;
 import tocsin.storage.ha.SharedRequests;
 
 /// Records what this member has learnt of senders, and their samples will not show later: the
-/// labels that all targets have had, and the jobs that share requests. They are series of its own,
-/// so they reach its peers and replays, and outlast restarts. Not thread-safe.
+/// labels that all targets have had, and the targets that share requests. They are series of its
+/// own, so they reach its peers and replays, and outlast restarts. Not thread-safe.
 final class SenderFacts {
   private static final Duration RENEWAL = Duration.ofMinutes(30);
 
@@ -29,8 +33,7 @@ final class SenderFacts {
   private static final int SCRAPES = 4;
 
   private static final long MAX_SETTLING = Duration.ofMinutes(2).toMillis();
-  private static final String GROUP = "group";
-  private static final String PREFIX = "scraped_";
+  private static final String TARGET = "target";
 
   private final SampleSink sink;
   private final Labels member;
@@ -62,17 +65,19 @@ final class SenderFacts {
               .with("label", label.name(0))
               .with("value", label.value(0)));
     }
-    requests
-        .groups(renews)
-        .forEach((job, first) -> {
-          var fact = fact(Sources.SHARED_REQUESTS).toBuilder();
-          job.forEachLabel((name, value) -> fact.set(PREFIX + name, value));
-          facts.add(fact.build().with(GROUP, first.fingerprint().toString()));
-        });
     facts.removeAll(written);
-    if (!facts.isEmpty()) {
-      List<SampleSink.Refused> refused =
-          sink.append(facts.stream().map(fact -> new SampleSink.Sample(fact, at, 1)).toList());
+    var samples = new ArrayList<SampleSink.Sample>();
+    facts.forEach(fact -> samples.add(new SampleSink.Sample(fact, at, 1)));
+    requests
+        .takeLinks(renews)
+        .forEach((target, other) ->
+            samples.add(
+                new SampleSink.Sample(
+                    fact(Sources.SHARED_REQUESTS).with(TARGET, target.toString()),
+                    at,
+                    (double) other)));
+    if (!samples.isEmpty()) {
+      List<SampleSink.Refused> refused = sink.append(samples);
       written.addAll(facts);
       refused.forEach(each -> written.remove(each.sample().labels()));
     }
@@ -105,22 +110,25 @@ final class SenderFacts {
     return labels;
   }
 
-  /// The jobs that any member has seen in a request with one of these, in a range of time. Blocks.
-  static Set<Labels> companions(SeriesSource store, Set<Labels> jobs, long from, long to)
+  /// The IDs of the targets that any member has seen in a request with one of these, directly or
+  /// through others, in a range of time. Blocks.
+  static Set<Long> companions(SeriesSource store, List<ScrapedTarget> targets, long from, long to)
       throws SourceException {
-    Map<String, Set<Labels>> groups = new HashMap<>();
+    MutableGraph<Long> links = GraphBuilder.undirected().allowsSelfLoops(true).build();
+    var samples = new SampleBuffer();
     try (var facts =
         store.prepare(List.of(Matcher.equal(Labels.METRIC_NAME, Sources.SHARED_REQUESTS)))) {
       for (SeriesSource.Series fact : facts.select(from, to).series()) {
-        groups
-            .computeIfAbsent(fact.labels().get(GROUP), _ -> new HashSet<>())
-            .add(SharedRequests.jobOf(name -> fact.labels().get(PREFIX + name)));
+        Long target = Longs.tryParse(fact.labels().get(TARGET));
+        samples.clear();
+        fact.read(from, to, samples);
+        for (int i = 0; target != null && i < samples.size(); i++) {
+          links.putEdge(target, (long) samples.value(i));
+        }
       }
     }
-    var found = new HashSet<Labels>();
-    groups.values().stream()
-        .filter(group -> group.stream().anyMatch(jobs::contains))
-        .forEach(found::addAll);
-    return found;
+    List<Long> ids = targets.stream().map(ScrapedTarget::id).toList();
+    ids.forEach(links::addNode);
+    return ImmutableSet.copyOf(Traverser.forGraph(links).breadthFirst(ids));
   }
 }

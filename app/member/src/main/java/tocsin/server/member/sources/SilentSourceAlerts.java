@@ -5,17 +5,21 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
 import tocsin.problem.Absence;
 import tocsin.problem.AlarmLabels;
+import tocsin.problem.Problem;
 import tocsin.problem.ProblemKind;
 import tocsin.promql.SourceSeries;
 import tocsin.rules.AlertSink;
@@ -42,12 +46,16 @@ final class SilentSourceAlerts {
 
   private final AlertSink sink;
   private final String link;
+  private final Function<Absence, List<String>> affected;
   private final Map<Labels, Alert> firing = new TreeMap<>();
   private final Map<Labels, Ending> ending = new HashMap<>();
 
   private record Ending(Instant since, Duration delay) {}
 
-  SilentSourceAlerts(AlertSink sink, String externalUrl) {
+  /// @param affected gives the names of the rules' alerts that fired for a source when it stopped;
+  ///   it may block
+  SilentSourceAlerts(AlertSink sink, String externalUrl, Function<Absence, List<String>> affected) {
+    this.affected = affected;
     this.sink = sink;
     this.link = externalUrl + "/sources";
   }
@@ -60,6 +68,14 @@ final class SilentSourceAlerts {
         lastSample,
         Labels.EMPTY,
         summary(source, Optional.of(lastSample)));
+  }
+
+  /// The same for targets that were removed, or whose server has died behind a relay.
+  static Absence stoppedTargets(Labels source, Instant lastSample) {
+    String summary =
+        "The targets with %s have stopped at %s."
+            .formatted(SourceReport.nameOf(source), text(lastSample));
+    return Absence.of(ProblemKind.SOURCE_SILENT, source, lastSample, Labels.EMPTY, summary);
   }
 
   private static String summary(Labels source, Optional<Instant> lastSample) {
@@ -87,35 +103,9 @@ final class SilentSourceAlerts {
     return stored.annotations().has(LAST_SAMPLE);
   }
 
-  /// The alert about a source.
-  ///
-  /// @param isExpected whether `expect` lists it, so that only a reload retires it
-  private Alert of(
-      Labels source,
-      Optional<Instant> lastSample,
-      boolean isExpected,
-      boolean isWarning,
-      Instant now) {
-    String remedy =
-        isExpected
-            ? "If it is gone for good, remove it from expect in evaluation.per_source."
-            : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
-    return new Alert(
-        labelsOf(source, isWarning),
-        Labels.of(
-            "summary",
-            summary(source, lastSample),
-            "description",
-            "Rules cannot detect problems there, nor see that firing alerts have ended."
-                + " Check the Prometheus and its remote write. "
-                + remedy,
-            LAST_SAMPLE,
-            lastSample.map(SilentSourceAlerts::text).orElse("unknown")),
-        now,
-        now.plus(LIFETIME),
-        now,
-        link,
-        false);
+  private static Labels annotations(String summary, String description, Optional<Instant> last) {
+    String lastSample = last.map(SilentSourceAlerts::text).orElse("unknown");
+    return Labels.of("summary", summary, "description", description, LAST_SAMPLE, lastSample);
   }
 
   /// The sources whose alerts this member keeps firing.
@@ -143,12 +133,63 @@ final class SilentSourceAlerts {
   }
 
   /// Raises the alert, or keeps it firing with the severity that it has.
+  ///
+  /// @param isExpected whether `expect` lists the source, so that only a reload retires it
   void silent(
       Labels source,
       Optional<Instant> lastSample,
       boolean isExpected,
       boolean isWarning,
       Instant now) {
+    String remedy =
+        isExpected
+            ? "If it is gone for good, remove it from expect in evaluation.per_source."
+            : Absence.howToRetire(ProblemKind.SOURCE_SILENT, source);
+    String description =
+        "Rules cannot detect problems there, nor see that firing alerts have ended. Check the"
+            + " Prometheus and its remote write. "
+            + remedy;
+    raise(
+        source,
+        isWarning,
+        () -> annotations(summary(source, lastSample), description, lastSample),
+        now);
+  }
+
+  /// Raises the warning about [#stoppedTargets], or keeps it firing. It replaces an alert from when
+  /// their sender was silent too.
+  void stopped(Absence targets, Instant now) {
+    Labels source = targets.subject();
+    Alert known = firing.get(source);
+    if (known != null && !known.annotations().get("summary").equals(targets.cause())) {
+      firing.remove(source);
+      if (!known.labels().equals(labelsOf(source, true))) {
+        sink.acceptAlarm(known.heardAt(now).endingAt(now));
+      }
+    }
+    raise(
+        source,
+        true,
+        () -> annotations(targets.cause(), describe(targets), Optional.of(targets.lastSeen())),
+        now);
+  }
+
+  private String describe(Absence targets) {
+    List<String> names = affected.apply(targets);
+    String ended =
+        names.isEmpty()
+            ? ""
+            : "These alerts end with them, recovered or not: "
+                + Problem.names(names.stream())
+                + ". ";
+    return ended
+        + "If you removed the targets, retire them. Otherwise check their Prometheus. If it writes"
+        + " through a relay, name your sources in evaluation.per_source, so that their alerts stay"
+        + " open. "
+        + Absence.howToRetire(ProblemKind.SOURCE_SILENT, targets.subject());
+  }
+
+  private void raise(Labels source, boolean isWarning, Supplier<Labels> annotations, Instant now) {
     ending.remove(source);
     if (firing.containsKey(source)) {
       renew(source, RENEWAL, now);
@@ -158,7 +199,16 @@ final class SilentSourceAlerts {
       LOG.atWarn()
           .addKeyValue("sender", SourceReport.nameOf(source))
           .log("A source has stopped sending samples");
-      send(source, of(source, lastSample, isExpected, isWarning, now));
+      send(
+          source,
+          new Alert(
+              labelsOf(source, isWarning),
+              annotations.get(),
+              now,
+              now.plus(LIFETIME),
+              now,
+              link,
+              false));
     }
   }
 

@@ -41,7 +41,9 @@ import tocsin.storage.local.LocalStore;
 /// source returns or is retired.
 ///
 /// Without `per_source`, the sources are [InferredSources]. Nobody has said that those must stay,
-/// so the alert is a warning while another source lives, and [PlannedEnds] raise none.
+/// so the alert is a warning while another source lives, and [PlannedEnds] raise none. Targets
+/// whose sender goes on have *stopped*: they keep no alert open, and only `cluster` or `prometheus`
+/// raises a warning for them.
 ///
 /// One thread calls [#check]; any may read the results.
 final class SourceMonitor {
@@ -216,12 +218,12 @@ final class SourceMonitor {
 
   private void endAbsences() {
     for (Absence absence : absent.values()) {
-      if (!hasState(absence.subject(), State.SILENT, State.WAITING, State.RETIRED)) {
+      if (!hasState(absence.subject(), State.SILENT, State.STOPPED, State.WAITING, State.RETIRED)) {
         absences.end(absence);
       }
     }
     for (Absence absence : absences.retired(ProblemKind.SOURCE_SILENT)) {
-      if (hasState(absence.subject(), State.SENDING, State.SILENT)) {
+      if (hasState(absence.subject(), State.SENDING, State.SILENT, State.STOPPED)) {
         absences.end(absence);
       }
     }
@@ -244,7 +246,7 @@ final class SourceMonitor {
   private void endRetired(Situation at) {
     watched.retainAll(alerts.sources());
     for (Labels source : alerts.sources()) {
-      if (hasState(source, State.SENDING, State.WAITING, State.SILENT)) {
+      if (hasState(source, State.SENDING, State.WAITING, State.SILENT, State.STOPPED)) {
         watched.add(source);
       } else if (hasState(source, State.RETIRED)) {
         alerts.ended(source, Duration.ZERO, RETIREMENT, at.now());
@@ -263,6 +265,12 @@ final class SourceMonitor {
       reported().filter(InferredSources::mayBeInferred).forEach(wanted::add);
       // The alerts of a source that is back may still be pending again.
       silences.alarmed().stream().filter(InferredSources::isUncertain).forEach(wanted::add);
+      statuses.forEach((source, status) -> {
+        if (status.state() == State.STOPPED
+            && status.lastSample().filter(at.now().minus(retained)::isBefore).isPresent()) {
+          wanted.add(source);
+        }
+      });
     }
     at.found().excluded().keySet().stream().limit(MAX_EXCLUDED).forEach(wanted::add);
     outlasting = reported().filter(source -> hasOutlastedItsSamples(source, at)).toList();
@@ -343,13 +351,20 @@ final class SourceMonitor {
         Duration.between(Collections.max(List.of(activity.heardAt(), listeningSince)), now);
     Others others = others(source, quiet, at);
     Duration timeout = timeout(activity, setting);
+    boolean hasStopped =
+        last.isPresent() && endOf(source, last.get(), at) == PlannedEnds.End.SENDER_GOES_ON;
     if (quiet.compareTo(others == Others.QUIET ? timeout.plus(DOUBT) : timeout) < 0) {
       alerts.keep(source, now);
+      State reported = hasStopped ? State.STOPPED : State.SILENT;
       return new Status(
-          alerts.isFiring(source) ? State.SILENT : State.WAITING,
+          alerts.isFiring(source) ? reported : State.WAITING,
           Liveness.UNKNOWN,
           last,
           activity.delay());
+    }
+    if (hasStopped) {
+      reportStopped(source, activity, last.orElseThrow(), at);
+      return new Status(State.STOPPED, Liveness.DEAD, last, activity.delay());
     }
     boolean needsAlert = needsAlert(source, activity, last.orElse(now), at);
     if (needsAlert && !isReportedAsAnother(source, last.orElse(now), at)) {
@@ -368,6 +383,27 @@ final class SourceMonitor {
         activity.delay());
   }
 
+  private void reportStopped(Labels source, SourceActivity activity, Instant last, Situation at)
+      throws SourceException {
+    Absence absence = SilentSourceAlerts.stoppedTargets(source, last);
+    if (InferredSources.isUncertain(source) || !needsAlert(source, activity, last, at)) {
+      alerts.ended(source, Duration.ZERO, Duration.ZERO, at.now());
+      Optional.ofNullable(absent.get(source)).ifPresent(absences::end);
+    } else if (!isReportedAsAnother(source, last, at)) {
+      alerts.stopped(absence, at.now());
+      if (alerts.isFiring(source)) {
+        absences.add(absence);
+      }
+    }
+  }
+
+  /// A source that a setting names must stay, however its targets have ended.
+  private PlannedEnds.End endOf(Labels source, Instant last, Situation at) throws SourceException {
+    return at.infersSources() && !source.isEmpty()
+        ? ends.of(source, last, at.now())
+        : PlannedEnds.End.UNEXPLAINED;
+  }
+
   private boolean isRetired(Absence absence, Situation at) throws SourceException {
     Labels source = absence.subject();
     if (absences.isRetired(absence)) {
@@ -381,7 +417,7 @@ final class SourceMonitor {
         return true;
       }
     }
-    boolean isPlanned = !source.isEmpty() && hasEndedOnPurpose(source, absence.lastSeen(), at);
+    boolean isPlanned = hasEndedOnPurpose(source, absence.lastSeen(), at);
     if (isPlanned && absent.containsKey(source)) {
       absences.end(absence);
     }
@@ -392,9 +428,9 @@ final class SourceMonitor {
   private boolean hasEndedOnPurpose(Labels source, Instant last, Situation at)
       throws SourceException {
     Instant later = last.plus(at.config().settings().sourceTimeout().shortest().dividedBy(2));
-    return switch (ends.of(source, last, at.now())) {
-      case UNEXPLAINED -> false;
-      case RENAMED, JOBS_REMOVED -> true;
+    return switch (endOf(source, last, at)) {
+      case UNEXPLAINED, SENDER_GOES_ON -> false;
+      case RENAMED -> true;
       case REMOVED ->
           followed.values().stream()
               .flatMap(each -> each.lastSample().stream())

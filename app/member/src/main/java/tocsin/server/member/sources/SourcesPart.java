@@ -23,6 +23,7 @@ import tocsin.config.settings.Sources;
 import tocsin.config.settings.Storages;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
+import tocsin.problem.Absence;
 import tocsin.problem.Absences;
 import tocsin.problem.AlarmLabels;
 import tocsin.problem.Problem;
@@ -30,6 +31,7 @@ import tocsin.problem.ProblemKind;
 import tocsin.problem.detect.AllClearAlerts;
 import tocsin.promql.ConstantLabelFinder;
 import tocsin.promql.ExporterLabels;
+import tocsin.promql.SourceSeries;
 import tocsin.promql.source.SourceException;
 import tocsin.rules.AlertSink;
 import tocsin.rules.RuleGroupSpec;
@@ -85,7 +87,7 @@ public final class SourcesPart {
     LocalStore store = with.store().store();
     cluster = with.mesh().cluster(with.store().loop());
     sources = new Sources(store);
-    alerts = new SilentSourceAlerts(with.alerts(), settings.externalUrl());
+    alerts = new SilentSourceAlerts(with.alerts(), settings.externalUrl(), this::affectedAlerts);
     monitor =
         new SourceMonitor(
             store,
@@ -172,19 +174,9 @@ public final class SourcesPart {
   /// A stored alert has been relabeled, so its source is the one whose alert would look the same.
   private void restoreAlerts(Configuration config) {
     Instant now = environment.clock().instant();
-    var stored = new CompletableFuture<List<Alert>>();
-    with.pipeline()
-        .loop()
-        .executeUnbounded(() ->
-            stored.complete(
-                with.pipeline()
-                    .pipeline()
-                    .views()
-                    .candidates(
-                        List.of(Matcher.equal(Labels.ALERT_NAME, SilentSourceAlerts.NAME)))));
     List<Alert> firing =
-        stored.join().stream()
-            .filter(alert -> alert.name().equals(SilentSourceAlerts.NAME) && !alert.isResolved(now))
+        storedAlerts(Labels.of(Labels.ALERT_NAME, SilentSourceAlerts.NAME))
+            .filter(alert -> !alert.isResolved(now))
             .toList();
     for (Alert alert : firing) {
       boolean isWarning = alert.labels().has(AlarmLabels.COPY);
@@ -200,6 +192,27 @@ public final class SourcesPart {
         }
       }
     }
+  }
+
+  /// The alerts with some labels, resolved or not. Blocks.
+  private Stream<Alert> storedAlerts(Labels labels) {
+    var matchers = new ArrayList<Matcher>();
+    labels.forEachLabel((name, value) -> matchers.add(Matcher.equal(name, value)));
+    var stored = new CompletableFuture<List<Alert>>();
+    with.pipeline()
+        .loop()
+        .executeUnbounded(
+            () -> stored.complete(with.pipeline().pipeline().views().candidates(matchers)));
+    return stored.join().stream().filter(alert -> SourceSeries.hasLabels(alert.labels(), labels));
+  }
+
+  private List<String> affectedAlerts(Absence targets) {
+    Set<String> rules = StoppedSenders.ruleNames(searched.orElseThrow().config());
+    return storedAlerts(targets.subject())
+        .filter(alert -> alert.endsAt().isAfter(targets.lastSeen()))
+        .map(Alert::name)
+        .filter(rules::contains)
+        .toList();
   }
 
   /// The likeliest come first. A label of the alert may also be one of `external_labels`.

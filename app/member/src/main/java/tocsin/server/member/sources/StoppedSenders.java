@@ -200,13 +200,16 @@ public final class StoppedSenders implements Detector {
     return batches;
   }
 
+  static Set<String> ruleNames(Configuration config) {
+    return config.liveRules().stream()
+        .flatMap(group -> group.rules().stream())
+        .map(RuleSpec::name)
+        .collect(Collectors.toSet());
+  }
+
   private List<Alert> endedAlerts(Configuration current, Instant now)
       throws InterruptedException, ExecutionException {
-    Set<String> names =
-        current.liveRules().stream()
-            .flatMap(group -> group.rules().stream())
-            .map(RuleSpec::name)
-            .collect(Collectors.toSet());
+    Set<String> names = ruleNames(current);
     return pipeline.loop().ask(() -> pipeline.pipeline().views().all()).get().stream()
         .filter(alert -> alert.isResolved(now) && names.contains(alert.name()))
         .toList();

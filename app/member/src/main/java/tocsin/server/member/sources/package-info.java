@@ -4,8 +4,8 @@
 /// source is silent or retired is replicated, through `Absences`.
 ///
 /// Without `per_source`, `InferredSources` finds the sources, and `MergedSources` the rules that
-/// treat several as one. `Silences` tells the rules whose alerts to keep open. `PlannedEnds` tells
-/// a death from a change, and `SenderFacts` records what samples will not show later.
+/// treat several as one. `Silences` tells the rules whose alerts to keep open. `PlannedEnds` says
+/// how targets have ended, and `SenderFacts` records what samples will not show later.
 ///
 /// A member reads each source's `up` every 5 s. A source is heard when its newest sample advances,
 /// so a slow clock or a steady lag is no silence. When `up` stops, any other series counts, except

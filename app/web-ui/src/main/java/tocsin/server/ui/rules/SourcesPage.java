@@ -71,7 +71,7 @@ public final class SourcesPage {
         switch (source.state()) {
           case SENDING -> "resolved";
           case SILENT -> "critical";
-          case WAITING -> "warning";
+          case WAITING, STOPPED -> "warning";
           case UNWATCHED, EXCLUDED, RETIRED -> "other";
         };
     return new Row(
