@@ -44,7 +44,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
     DIRECTORY_0_7_0,
     BACKUP_0_7_0,
     DIRECTORY_0_8_0,
-    BACKUP_0_8_0
+    BACKUP_0_8_0,
+    DIRECTORY_0_9_0,
+    BACKUP_0_9_0
   }
 
   /// What they left with [BacklogFixtureGenerator].
@@ -60,7 +62,9 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
     DIRECTORY_0_7_0,
     BACKUP_0_7_0,
     DIRECTORY_0_8_0,
-    BACKUP_0_8_0
+    BACKUP_0_8_0,
+    DIRECTORY_0_9_0,
+    BACKUP_0_9_0
   }
 
   /// The two forms in which each recording is kept.
@@ -91,6 +95,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
       case BACKUP_0_7_0 -> restore("0.7.0-backlog", into);
       case DIRECTORY_0_8_0 -> unzip("data-0.8.0-backlog.zip", into);
       case BACKUP_0_8_0 -> restore("0.8.0-backlog", into);
+      case DIRECTORY_0_9_0 -> unzip("data-0.9.0-backlog.zip", into);
+      case BACKUP_0_9_0 -> restore("0.9.0-backlog", into);
     };
   }
 
@@ -111,6 +117,8 @@ record DataFixture(Path data, Instant origin, Instant stopped, Path directory) {
       case BACKUP_0_7_0 -> restore("0.7.0", into);
       case DIRECTORY_0_8_0 -> unzip("data-0.8.0.zip", into);
       case BACKUP_0_8_0 -> restore("0.8.0", into);
+      case DIRECTORY_0_9_0 -> unzip("data-0.9.0.zip", into);
+      case BACKUP_0_9_0 -> restore("0.9.0", into);
     };
   }
 

@@ -174,6 +174,14 @@ final class FixtureProcess {
             .POST(HttpRequest.BodyPublishers.ofString(json)));
   }
 
+  void postWithToken(String path, String token, String json) throws Exception {
+    send(
+        request(path)
+            .header("Authorization", "Bearer " + token)
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(json)));
+  }
+
   /// Posts an alert that fires for a day.
   void alert(String... labels) throws Exception {
     alert(Instant.now().plus(Duration.ofDays(1)), labels);

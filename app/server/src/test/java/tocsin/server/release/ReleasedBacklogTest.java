@@ -62,7 +62,9 @@ final class ReleasedBacklogTest {
           DIRECTORY_0_7_0,
           BACKUP_0_7_0,
           DIRECTORY_0_8_0,
-          BACKUP_0_8_0 ->
+          BACKUP_0_8_0,
+          DIRECTORY_0_9_0,
+          BACKUP_0_9_0 ->
           assertLedger();
     }
   }

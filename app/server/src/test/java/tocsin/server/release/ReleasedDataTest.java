@@ -133,6 +133,9 @@ final class ReleasedDataTest {
           "retirements",
           "taken-groups");
 
+  /// [ReleasedEventsTest] has its entries.
+  private static final List<String> MAPS_OF_0_9_0 = List.of("events");
+
   private final PrometheusRegistry registry = new PrometheusRegistry();
   private final DiskThread disk = new DiskThread("disk");
   private final Set<String> openedMaps = new HashSet<>();
@@ -193,6 +196,16 @@ final class ReleasedDataTest {
                   MAPS_OF_0_6_0,
                   MAPS_OF_0_7_0,
                   MAPS_OF_0_8_0)
+              .flatMap(List::stream);
+      case DIRECTORY_0_9_0, BACKUP_0_9_0 ->
+          Stream.of(
+                  MAPS_OF_0_3_0,
+                  MAPS_OF_0_4_0,
+                  MAPS_OF_0_5_0,
+                  MAPS_OF_0_6_0,
+                  MAPS_OF_0_7_0,
+                  MAPS_OF_0_8_0,
+                  MAPS_OF_0_9_0)
               .flatMap(List::stream);
     };
   }

@@ -49,10 +49,11 @@ final class ReleasedHistoryTest {
                 List.of(3, 4, 8, 8, 10, 16),
                 List.of(2, 4, 8, 8, 11, 17),
                 List.of(2, 3, 7, 7, 9, 16),
-                List.of(2, 4, 8, 8, 10, 16)));
+                List.of(2, 4, 8, 8, 10, 16),
+                List.of(2, 4, 8, 8, 10, 17)));
     assertThat(details(Event.Kind.EXPIRED))
         .map(each -> fixture.second(((Detail.Expired) each).lastRefresh()))
-        .containsExactly(recording.byRelease(3, 2, 2, 1, 2));
+        .containsExactly(recording.byRelease(3, 2, 2, 1, 2, 2));
     assertThat(details(Event.Kind.HELD))
         .contains(new Detail.LeaseHeld("peer"), new Detail.IncidentOpen(1));
     assertThat(details(Event.Kind.CLAIMED))
@@ -111,7 +112,7 @@ final class ReleasedHistoryTest {
   @Test
   void inhibitedAndSkippedIncidentsKeepTheirDetails() throws IOException {
     open("-lag");
-    Instant start = fixture.origin().plusSeconds(recording.byRelease(21, 20, 21, 20, 20));
+    Instant start = fixture.origin().plusSeconds(recording.byRelease(21, 20, 21, 20, 20, 20));
 
     assertThat(details(Event.Kind.INHIBITED))
         .contains(

@@ -54,7 +54,6 @@ import tocsin.storage.local.StoreSettings;
 final class ReleasedIncidentsTest {
   private static final Labels API_ERRORS =
       Labels.of("alertname", "ApiErrors", "pod", "a", "severity", "critical", "team", "shop");
-  private static final int TAKEN = 205;
 
   @Parameter private Recording recording;
   private DataFixture fixture;
@@ -77,7 +76,7 @@ final class ReleasedIncidentsTest {
             "ana", "Waiting for the database", "{}", "[[alertname], PT1S, PT2S, PT4H, [], []]");
     assertThat(List.of(taking.at(), taking.actedAt(), taking.until()))
         .map(fixture::second)
-        .containsExactly(TAKEN, TAKEN, TAKEN + 86_400);
+        .containsExactly(taken(), taken(), taken() + 86_400);
     assertThat(taking.teamLabels()).containsExactly("team");
     assertThat(taking.kinds()).containsExactly(API_ERRORS.without(List.of("pod")));
   }
@@ -87,7 +86,9 @@ final class ReleasedIncidentsTest {
     var note = only(fixture.entries(NoteSchema.MAP).values());
 
     assertThat(note.words()).isEqualTo("ana: It fails over");
-    assertThat(List.of(note.at(), note.episode())).map(fixture::second).containsExactly(TAKEN, 203);
+    assertThat(List.of(note.at(), note.episode()))
+        .map(fixture::second)
+        .containsExactly(taken(), byRelease(203, 238));
     assertThat(note.common()).isEqualTo(API_ERRORS);
     assertThat(note.alerts()).containsExactly(API_ERRORS.fingerprint());
     assertThat(
@@ -106,7 +107,7 @@ final class ReleasedIncidentsTest {
             Submission::location,
             Submission::notice)
         .containsExactly(
-            TAKEN,
+            taken(),
             Submission.State.DONE,
             "./respond?alert=" + API_ERRORS.fingerprint(),
             "Added the note to 1 alert.");
@@ -145,13 +146,14 @@ final class ReleasedIncidentsTest {
 
   @Test
   void theCriticalAlertOfACycleIsChosen() throws IOException {
+    int chosen = byRelease(206, 245);
     var choices = fixture.entries(ChoiceSchema.MAP);
 
     assertThat(choices).containsOnlyKeys(only(alerts("PowerLost")).fingerprint());
     assertThat(only(choices.values()))
         .extracting(
             each -> fixture.second(each.startsAt()), each -> fixture.second(each.expiresAt()))
-        .containsExactly(206, 206 + 8 * 86_400);
+        .containsExactly(chosen, chosen + 8 * 86_400);
   }
 
   @Test
@@ -159,11 +161,13 @@ final class ReleasedIncidentsTest {
     assertThat(fixture.entries(HeartbeatSchema.MAP).entrySet())
         .extracting(Map.Entry::getKey, each -> each.getValue().lastPing().map(fixture::second))
         .containsExactlyInAnyOrder(
-            tuple("backup", Optional.empty()), tuple("backup@failed", Optional.of(207)));
+            tuple("backup", Optional.empty()),
+            tuple("backup@failed", Optional.of(byRelease(207, 247))));
   }
 
   @Test
   void twoSourcesAreAbsentAndOneOfThemIsRetired() throws IOException {
+    int lastSeen = byRelease(217, 254);
     var absences = fixture.entries(AbsenceSchema.MAP);
     var retirements = fixture.entries(RetirementSchema.MAP);
 
@@ -176,12 +180,12 @@ final class ReleasedIncidentsTest {
             each -> each.subject(),
             each -> fixture.second(each.lastSeen()))
         .containsExactlyInAnyOrder(
-            tuple("2cf8cd568687f79a", "source_silent", Labels.of("site", "ap"), 217),
-            tuple("da2c0156e89ed7b9", "source_silent", Labels.of("site", "us"), 217));
+            tuple("2cf8cd568687f79a", "source_silent", Labels.of("site", "ap"), lastSeen),
+            tuple("da2c0156e89ed7b9", "source_silent", Labels.of("site", "us"), lastSeen));
     assertThat(retirements).containsOnlyKeys("da2c0156e89ed7b9");
     assertThat(only(retirements.values()))
         .extracting(RetirementSchema.Entry::absence, each -> fixture.second(each.at()))
-        .containsExactly(absences.get("da2c0156e89ed7b9").absence(), 233);
+        .containsExactly(absences.get("da2c0156e89ed7b9").absence(), byRelease(233, 269));
   }
 
   @Test
@@ -199,7 +203,8 @@ final class ReleasedIncidentsTest {
     var window = new Retention.Window("rules.yml;all;Monthly;0", List.of(), Duration.ofDays(30));
     StoreSettings settings = StoreSettings.of(fixture.data().resolve("samples"));
 
-    try (var store = open(settings.withRetention(Duration.parse("PT5H34M2S")))) {
+    try (var store =
+        open(settings.withRetention(Duration.parse(byRelease("PT5H34M2S", "PT5H42M9S"))))) {
       Instant forgotten = deletedThrough.plus(window.reach());
       assertThat(store.retention().hasLostSamples(window, forgotten.minusSeconds(1)))
           .isEqualTo(!recording.isBackup());
@@ -223,6 +228,15 @@ final class ReleasedIncidentsTest {
           .doesNotContain("ApiErrors", "TocsinPage", "PowerLost", "UplinkDown", "uptime");
       assertThat(member.pipeline().views().alert(API_ERRORS.fingerprint())).isPresent();
     }
+  }
+
+  private int taken() {
+    return byRelease(205, 243);
+  }
+
+  /// Earlier releases have no such fixture.
+  private <T> T byRelease(T of080, T of090) {
+    return recording.byRelease(of080, of080, of080, of080, of080, of090);
   }
 
   private static LocalStore open(StoreSettings settings) throws IOException {

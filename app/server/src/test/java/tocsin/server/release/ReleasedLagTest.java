@@ -78,7 +78,8 @@ final class ReleasedLagTest {
             "Hidden from 20, closed at 30",
             "Extra from 20, withdrawn at 20",
             "Skipped from 2, closed at 6",
-            "Skipped from 20, closed at 30, found at 110",
+            "Skipped from 20, closed at 30, found at "
+                + recording.byRelease(110, 110, 110, 110, 110, 112),
             "Held from 0, held 20 to 320",
             "Rejoined from 0, open");
   }
@@ -112,7 +113,7 @@ final class ReleasedLagTest {
         .extracting(lag -> lag.since().map(fixture::second), lag -> fixture.second(lag.updatedAt()))
         .containsExactly(
             tuple(Optional.of(10), 45),
-            tuple(Optional.empty(), recording.byRelease(110, 111, 110, 110, 110)));
+            tuple(Optional.empty(), recording.byRelease(110, 111, 110, 110, 110, 111)));
   }
 
   @Test
@@ -131,7 +132,8 @@ final class ReleasedLagTest {
                     List.of("0 to 116"),
                     List.of("0 to 116"),
                     List.of("0 to 116"),
-                    List.of("0 to 116"))));
+                    List.of("0 to 116"),
+                    List.of("0 to 120"))));
   }
 
   @Test
@@ -155,7 +157,7 @@ final class ReleasedLagTest {
             each -> fixture.span(each.startsAt(), each.until()), ExemptionSchema.Exemption::routes)
         .containsExactly(
             tuple(
-                "20 to " + recording.byRelease(174, 174, 176, 174, 174),
+                "20 to " + recording.byRelease(174, 174, 176, 174, 174, 178),
                 List.of("{}/{alertname=\"Exempt\"}/0")));
   }
 

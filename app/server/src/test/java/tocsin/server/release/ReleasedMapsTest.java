@@ -27,9 +27,11 @@ final class ReleasedMapsTest {
       Stream.concat(OF_0_6_0.stream(), Stream.of("-variables")).toList();
   private static final List<String> OF_0_8_0 =
       Stream.concat(OF_0_7_0.stream(), Stream.of("-incidents")).toList();
+  private static final List<String> OF_0_9_0 =
+      Stream.concat(OF_0_8_0.stream(), Stream.of("-events", "-replicas")).toList();
 
   static List<String> suffixes(Recording recording) {
-    return recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0, OF_0_8_0);
+    return recording.byRelease(OF_0_4_0, OF_0_5_0, OF_0_6_0, OF_0_7_0, OF_0_8_0, OF_0_9_0);
   }
 
   @ParameterizedTest
@@ -53,7 +55,7 @@ final class ReleasedMapsTest {
         }
       }
     }
-    assertThat(released).hasSize(recording.byRelease(39, 40, 41, 42, 49));
+    assertThat(released).hasSize(recording.byRelease(39, 40, 41, 42, 49, 50));
     assertThat(filled).containsExactlyElementsOf(released);
   }
 }

@@ -60,9 +60,9 @@ final class ReleasedOnCallTest {
 
   ReleasedOnCallTest(Recording recording) {
     this.recording = recording;
-    this.configured = recording.byRelease(2, 1, 2, 1, 2);
-    this.firstFlush = recording.byRelease(4, 2, 4, 2, 3);
-    this.pinged = recording.byRelease(11, 8, 11, 8, 9);
+    this.configured = recording.byRelease(2, 1, 2, 1, 2, 2);
+    this.firstFlush = recording.byRelease(4, 2, 4, 2, 3, 4);
+    this.pinged = recording.byRelease(11, 8, 11, 8, 9, 9);
   }
 
   @BeforeParameterizedClassInvocation
@@ -72,7 +72,7 @@ final class ReleasedOnCallTest {
 
   @Test
   void oneOverrideAppliesAndAnotherIsDeleted() throws IOException {
-    int overridden = recording.byRelease(2, 1, 2, 1, 1);
+    int overridden = recording.byRelease(2, 1, 2, 1, 1, 2);
     assertThat(fixture.entries(OverrideSchema.MAP))
         .hasSize(2)
         .allSatisfy((id, each) -> {
@@ -88,13 +88,15 @@ final class ReleasedOnCallTest {
                 "5e861e57-7644-4a6f-b8e5-aa04a632ad52",
                 "18bedcfd-7f55-41b8-ac0a-6f5fdde79fdb",
                 "1ff7cf0d-325b-4777-b92f-da835ea48a7f",
-                "ccc3c892-705f-4a0b-9bad-bf0fe527adca"),
+                "ccc3c892-705f-4a0b-9bad-bf0fe527adca",
+                "0fdeee1b-e693-4ece-a43b-227a64f96781"),
             recording.byRelease(
                 "a4bf56b9-8276-4311-9ade-6eabbf9da68c",
                 "3b1a1db7-1875-4dda-bbbc-92059f6efedd",
                 "cc6e5eac-e8e6-4eb8-ad22-7e9ad71f50f5",
                 "74a68805-0733-40cb-8004-d7bb3356a75a",
-                "c1385b39-9ae8-4879-bbf1-80adf1121a7b"))
+                "c1385b39-9ae8-4879-bbf1-80adf1121a7b",
+                "32135aa7-19b8-4151-8d18-36cf29eedfa3"))
         .extracting(
             ShiftOverride::add,
             ShiftOverride::remove,
@@ -112,7 +114,10 @@ final class ReleasedOnCallTest {
             "20270102T025237Z",
             "20270104T073415Z",
             "20270105T203627Z",
-            "20270108T232331Z");
+            "20270108T232331Z",
+            "20270110T054235Z");
+    String unsupported =
+        recording.compareTo(Recording.DIRECTORY_0_9_0) < 0 ? "RANGE" : "RANGE=THISANDPRIOR";
     var content =
         new CalendarSchema.Content(
             Instant.parse(
@@ -121,13 +126,14 @@ final class ReleasedOnCallTest {
                     "2028-01-04T00:00:00Z",
                     "2028-01-06T00:00:00Z",
                     "2028-01-07T00:00:00Z",
-                    "2028-01-10T00:00:00Z")),
+                    "2028-01-10T00:00:00Z",
+                    "2028-01-12T00:00:00Z")),
             List.of(
                 new CalendarEvent(at(-3600), at(600), "cy", List.of()),
                 new CalendarEvent(at(600), at(7200), "Zürich", List.of("dee@example.org"))),
             List.of(
-                "\"ana\" at %s was skipped: EXRULE and RANGE are not supported"
-                    .formatted(skipped)));
+                "\"ana\" at %s was skipped: EXRULE and %s are not supported"
+                    .formatted(skipped, unsupported)));
     assertThat(fixture.entries(CalendarSchema.MAP))
         .containsOnly(entry("network", content), entry("storage", content));
   }
@@ -142,18 +148,19 @@ final class ReleasedOnCallTest {
             FetchSchema.Fetch::settings,
             FetchSchema.Fetch::failure)
         .containsExactly(
-            recording.byRelease(3, 2, 3, 2, 2),
-            recording.byRelease(-799149250, 1330546419, -149212548, 207024796, 781141384),
+            recording.byRelease(3, 2, 3, 2, 2, 3),
+            recording.byRelease(
+                -799149250, 1330546419, -149212548, 207024796, 781141384, -1640357859),
             Optional.empty());
     assertThat(fetches.get("network").failure().orElseThrow())
         .extracting(each -> fixture.second(each.since()), FetchSchema.Failure::error)
         .containsExactly(
-            recording.byRelease(13, 12, 13, 12, 13), "the server responded with status 503");
+            recording.byRelease(13, 12, 13, 12, 13, 13), "the server responded with status 503");
   }
 
   @Test
   void everyScheduleWasAnnounced() throws IOException {
-    int checked = recording.byRelease(16, 15, 16, 15, 16);
+    int checked = recording.byRelease(16, 15, 16, 15, 16, 16);
     assertThat(fixture.entries(AnnouncedSchema.MAP))
         .hasSize(4)
         .extractingByKeys("database", "network", "storage", "bank/vault")
@@ -162,7 +169,7 @@ final class ReleasedOnCallTest {
             tuple(Set.of("ben"), checked),
             tuple(Set.of("cy"), checked),
             tuple(Set.of("cy"), checked),
-            tuple(Set.of("eve"), recording.byRelease(16, 15, 16, 15, 3)));
+            tuple(Set.of("eve"), recording.byRelease(16, 15, 16, 15, 3, 4)));
   }
 
   @Test
@@ -201,7 +208,7 @@ final class ReleasedOnCallTest {
     assertThat(open.sender()).isEqualTo("fixture");
     assertThat(List.of(open.newestStart(), open.at()))
         .map(fixture::second)
-        .containsExactly(firstFlush, recording.byRelease(5, 2, 4, 2, 3));
+        .containsExactly(firstFlush, recording.byRelease(5, 2, 4, 2, 3, 4));
     assertThat(open.groups())
         .containsOnly(entry("{}/{alertname=\"Network\"}:{alertname=\"Network\"}", Set.of(NETWORK)));
   }
@@ -256,7 +263,8 @@ final class ReleasedOnCallTest {
               tuple("ana: Database", 480),
               tuple("pager: TocsinHeartbeatMissing waiting", configured + 540 + 2),
               tuple("dee: Network", 600),
-              tuple("pager: TocsinOnCallChanged", recording.byRelease(604, 603, 604, 604, 604)));
+              tuple(
+                  "pager: TocsinOnCallChanged", recording.byRelease(604, 603, 604, 604, 604, 605)));
     }
   }
 

@@ -60,7 +60,12 @@ final class ReleasedRecoveryTest {
   private Instant backup() {
     return Instant.parse(
         recording.byRelease(
-            "", "", "2027-01-04T05:39:16Z", "2027-01-05T18:39:00Z", "2027-01-08T21:21:53Z"));
+            "",
+            "",
+            "2027-01-04T05:39:16Z",
+            "2027-01-05T18:39:00Z",
+            "2027-01-08T21:21:53Z",
+            "2027-01-10T03:40:43Z"));
   }
 
   /// The marker of a restored fixture is that of this version's restore.
@@ -76,7 +81,7 @@ final class ReleasedRecoveryTest {
 
   @Test
   void theSecondPeriodOfUptimeBeganWithTheRestore() throws IOException {
-    int firstStart = recording.byRelease(0, 0, 8, 3, 2);
+    int firstStart = recording.byRelease(0, 0, 8, 3, 2, 8);
     assertThat(new TreeMap<>(fixture.entries(UptimeSchema.MAP)).entrySet())
         .extracting(
             each -> fixture.second(each.getKey()),
@@ -85,8 +90,8 @@ final class ReleasedRecoveryTest {
         .containsExactly(
             tuple(firstStart, firstStart, Optional.empty()),
             tuple(
-                recording.byRelease(0, 0, 32, 13, 10),
-                recording.byRelease(0, 0, 156, 135, 130),
+                recording.byRelease(0, 0, 32, 13, 10, 34),
+                recording.byRelease(0, 0, 156, 135, 130, 162),
                 Optional.of(backup())));
   }
 

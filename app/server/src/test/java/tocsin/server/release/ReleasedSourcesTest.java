@@ -82,7 +82,7 @@ final class ReleasedSourcesTest {
 
   /// When the release noticed the silence. 0.4.0 has no such fixture.
   private static int silentSince(Recording recording) {
-    return recording.byRelease(0, 24, 26, 28, 28);
+    return recording.byRelease(0, 24, 26, 28, 28, 28);
   }
 
   private void sendDueScrapes(BackdatedMember member) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import tocsin.alert.Alert;
 import tocsin.config.alertmanager.AlertmanagerFile;
@@ -263,6 +266,18 @@ final class ResumedMember implements AutoCloseable {
       }
     }
     return pages;
+  }
+
+  /// Makes a change on the pipeline's loop, which must complete within a second.
+  void apply(Function<AlertPipeline, CompletableFuture<?>> change) {
+    var result = CompletableFuture.supplyAsync(() -> change.apply(pipeline), loop::execute);
+    loop.advance(Duration.ofSeconds(1));
+    assertThat(result).isCompleted();
+    assertThat(result.join()).isCompleted();
+  }
+
+  Instant now() {
+    return loop.now();
   }
 
   AlertPipeline pipeline() {
