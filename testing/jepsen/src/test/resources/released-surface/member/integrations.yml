@@ -287,3 +287,5 @@ receivers:
 - {name: ben, webhook_configs: [{url: http://RECEIVER/ben}]}
 # Its only step is rejected, which raises TocsinPagingFailed.
 - {name: unreachable}
+# For HttpScenario, which lists its steps.
+- {name: stepped}

@@ -49,4 +49,8 @@ event_senders:
 outbox:
   receivers:
     pager: {escalations: [{schedule: primary, after: 0s}]}
+    stepped:
+      escalations:
+        - {person: ben, after: 0s}
+        - {person: ana, after: 5m, matchers: [severity=critical]}
     unreachable: {escalations: [{receiver: rejecting, after: 0s}]}

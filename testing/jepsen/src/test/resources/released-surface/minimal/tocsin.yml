@@ -15,15 +15,18 @@ outbox:
   receivers:
     a: {rate: {per_second: 1}, digest: {above: 1}, fallback: {receiver: b}}
     c: {escalations: [{schedule: a, after: 1m}]}
+    d: {escalations: [{person: a, after: 1m}]}
 mustache: [{receiver: a, integration: slack, fields: {text: a}}]
 problems:
   # Every name that it accepts, which guards the names of these alerts.
   disable:
     - TocsinAlertsRefused
+    - TocsinAlertsRejected
     - TocsinAlertsUnrouted
     - TocsinClockSkewed
     - TocsinConfigInvalid
     - TocsinDiskFailing
+    - TocsinEventRefused
     - TocsinLongSilence
     - TocsinMemberCutOff
     - TocsinOverloaded

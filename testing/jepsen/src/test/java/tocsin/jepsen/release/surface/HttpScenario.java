@@ -88,6 +88,7 @@ final class HttpScenario {
   private void teams() {
     member.get("/teams");
     member.form("POST /scope", "team=all");
+    member.get("/scope");
   }
 
   private void storedRules() {
@@ -203,11 +204,25 @@ final class HttpScenario {
         OWN + "/schedules/weekly/shifts?since={now}&until={later}",
         OWN + "/receivers/steps",
         OWN + "/receivers/steps?name=pager&at={later}",
+        OWN + "/receivers/steps?name=stepped&label=severity%3Dwarning",
         "/on-call",
         "/on-call?person=ana&page=1",
         "/on-call?schedule=weekly");
     member.call("DELETE " + overrides + "/{override}");
+    // Whether that one changes a shift, or gets a warning, depends on the week. This one does both.
+    member.json(
+        "POST " + overrides,
+        """
+        {"remove": "ana", "startsAt": "2097-01-01T00:00:00Z", "endsAt": "2097-01-15T00:00:00Z"}
+        """);
     member.form("POST /on-call", "schedule=weekly&add=ben&endsAt=2099-01-01T00:00&createdBy=a");
+    // It lies far ahead, so that it changes no page.
+    member.json(
+        "POST " + OWN + "/schedules/away",
+        """
+        {"person": "ana", "cover": "ben", "startsAt": "2098-01-01T00:00:00Z",
+         "endsAt": "2098-01-15T00:00:00Z", "createdBy": "a", "comment": "b"}
+        """);
   }
 
   private void ingest() {
@@ -513,6 +528,11 @@ final class HttpScenario {
     member.json(
         "POST " + OWN + "/pages",
         "{" + subject + ", \"receiver\": \"accepting\", \"note\": \"b\"}");
+    for (String address : List.of("person:ben", "schedule:vacant")) {
+      member.json(
+          "POST " + OWN + "/pages",
+          "{\"receiver\": \"%s\", \"createdBy\": \"a\", \"note\": \"b\"}".formatted(address));
+    }
     member.form("POST /respond", "alert={fingerprint}&createdBy=a&text=c");
     member.get(
         OWN + "/notes",
@@ -543,6 +563,11 @@ final class HttpScenario {
     member.json("POST " + OWN + "/events/{event}/resolve", "{\"createdBy\": \"a\"}");
     member.set("event", alerts.at("/1/fingerprint").asText());
     member.form("POST /alerts/{event}/resolution", "createdBy=a");
+    member.json("POST /v2/change/enqueue", "{\"routing_key\": \"token-of-web.yml\"}");
+    member.json(
+        "POST /v2/enqueue",
+        "{\"routing_key\": \"token-of-web.yml\", \"event_action\": \"trigger\", \"payload\": {}}");
+    member.call("POST " + OWN + "/events/resolve?filter=event_sender=uptime");
   }
 
   private void errors() {

@@ -51,6 +51,7 @@ record MemberSurface(
               "--tocsin.config=layout-tocsin.yml",
               "--cluster.listen-address=",
               "--web.external-url=http://tocsin.example",
+              "--alerts.per-alertname-limit=" + ProblemScenario.ALERT_LIMIT,
               "--web.cors.origin=https://allowed\\.example")) {
         member.awaitReady();
         var problems = new ProblemScenario(member, surface.payloads);

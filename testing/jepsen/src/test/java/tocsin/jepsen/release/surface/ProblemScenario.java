@@ -14,6 +14,9 @@ import tocsin.jepsen.process.Waiting;
 /// Causes problems, and lists their kinds and the labels of their alerts. The first alerts fire
 /// after a minute, so other work runs between [#cause] and [#finish].
 final class ProblemScenario {
+  /// The member's limit on alerts with one name.
+  static final int ALERT_LIMIT = 20;
+
   private static final String PROBLEMS = "/api/tocsin/v1/problems";
 
   private final ObservedMember member;
@@ -41,6 +44,19 @@ final class ProblemScenario {
          {"labels": {"alertname": "Unrouted", "severity": "critical"}, "endsAt": "{end}"},
          {"labels": {"alertname": "Forgotten", "severity": "critical", "site": "closed"}, "endsAt": "{end}"}]
         """);
+    for (int i = 0; i <= ALERT_LIMIT; i++) {
+      member.json(
+          "POST /api/v2/alerts",
+          """
+          [{"labels": {"alertname": "Flood", "severity": "info", "instance": "%d"}, "endsAt": "{end}"}]
+          """
+              .formatted(i));
+    }
+    member.json(
+        "POST /api/tocsin/v1/events",
+        """
+        {"alerts": [{"status": "unknown", "labels": {"alertname": "Rejected"}}]}
+        """);
   }
 
   /// A member must have seen its rules before it misses them.
@@ -56,7 +72,13 @@ final class ProblemScenario {
         Duration.ofMinutes(2),
         () -> alerts("TocsinReceiverFailing").size() == 3);
     listKinds(
-        "receiver_failing", "alerts_unrouted", "long_silence", "rules_removed", "config_warning");
+        "receiver_failing",
+        "alerts_unrouted",
+        "long_silence",
+        "rules_removed",
+        "config_warning",
+        "event_refused",
+        "alerts_rejected");
     for (JsonNode alert : alerts("TocsinReceiverFailing")) {
       String copy = alert.at("/labels/tocsin_copy").asText();
       new PayloadSurface(payloads)
