@@ -22,7 +22,9 @@ import tocsin.jepsen.process.WebhookSink;
 
 /// Uses, during a rolling upgrade of two members, what they share for on-call: overrides,
 /// heartbeats, and the escalation of a rule's alert that fires throughout. Each override puts one
-/// more person on call, who is paged at once, so the escalation advances without a wait.
+/// more person on call, who is paged at once, so the escalation advances without a wait. A further
+/// step names the person `manager`. No step to `lead` is taken: it is not due, or its `matchers`
+/// leave the alert out.
 final class OnCallFeatures {
   static final String ALERT = "Escalated";
   static final String RULE_GROUP =
@@ -32,7 +34,7 @@ final class OnCallFeatures {
   private static final String TOCSIN =
       """
       on_call:
-        people: {first: {notify: [{receiver: first}]}, %s}
+        people: {first: {notify: [{receiver: first}]}, manager: {notify: [{receiver: manager}]}, %s}
         schedules:
           upgrade:
             fallback: lead
@@ -40,7 +42,17 @@ final class OnCallFeatures {
         heartbeats: {%s}
       outbox:
         receivers:
-          escalating: {escalations: [{schedule: upgrade, after: 0s}, {receiver: lead, after: 1h}]}
+          escalating:
+            escalations:
+              - {schedule: upgrade, after: 0s}
+              - {person: manager, after: 1s, matchers: [alertname=Escalated]}
+              - {receiver: lead, after: 2s, matchers: [alertname=Other]}
+              - {receiver: lead, after: 1h}
+      """;
+  private static final String PERSON =
+      """
+      NAME: {notify: [{receiver: NAME, matchers: [alertname=Escalated]},
+                      {receiver: lead, after: 1s, matchers: [alertname=Other]}]}\
       """;
   private static final String SCHEDULES = "/api/tocsin/v1/schedules";
   private static final String HEARTBEATS = "/api/tocsin/v1/heartbeats";
@@ -62,14 +74,13 @@ final class OnCallFeatures {
 
   /// The text of `tocsin.yml`.
   String settings() {
-    return TOCSIN.formatted(
-        forEachName("NAME: {notify: [{receiver: NAME}]}"), forEachName("NAME: {timeout: 1h}"));
+    return TOCSIN.formatted(forEachName(PERSON), forEachName("NAME: {timeout: 1h}"));
   }
 
   /// Further receivers, which use the YAML anchor `hook`.
   String receivers() {
     return ", {name: escalating}, {name: lead, webhook_configs: *hook},"
-        + " {name: first, webhook_configs: *hook}, "
+        + " {name: first, webhook_configs: *hook}, {name: manager, webhook_configs: *hook}, "
         + forEachName("{name: NAME, webhook_configs: *hook}");
   }
 
@@ -94,9 +105,9 @@ final class OnCallFeatures {
   /// Waits until everybody on call is paged, and checks that the last step keeps its time.
   void awaitPages(Cluster cluster, WebhookSink sink) {
     Waiting.until(
-        "everybody on call is paged",
+        "the manager and everybody on call are paged",
         timeout,
-        () -> sink.notificationCount(ALERT, "firing") >= onCall.size());
+        () -> sink.notificationCount(ALERT, "firing") > onCall.size());
     assertPages(sink);
     for (Member member : cluster.members()) {
       Waiting.until(
@@ -118,7 +129,8 @@ final class OnCallFeatures {
         sink.pages().stream().filter(page -> page.groupKey().contains(ALERT)).toList();
     assertThat(pages)
         .extracting(WebhookSink.Page::receiver)
-        .containsExactlyInAnyOrderElementsOf(onCall);
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(onCall.stream(), Stream.of("manager")).toList());
     assertThat(pages.stream().map(WebhookSink.Page::alerts).distinct()).hasSize(1);
   }
 

@@ -39,8 +39,8 @@ final class RollingUpgradeIT {
   private static final int RULE_GROUPS = 12;
   private static final String CONFIG =
       """
-      route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s, routes: [%s, %s]}
-      receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s%s]
+      route: {receiver: pager, group_by: [alertname], group_wait: 0s, group_interval: 1s, routes: [%s, %s, %s]}
+      receivers: [{name: pager, webhook_configs: &hook [{url: "%s"}]}%s%s%s]
       """;
 
   /// Short-lived processes start faster without the optimising compiler.
@@ -66,13 +66,15 @@ final class RollingUpgradeIT {
   private final IncidentFeatures incidents = new IncidentFeatures();
   private final ProblemFeatures problems = new ProblemFeatures(TIMEOUT);
   @AutoClose private final DeferredMail mail = new DeferredMail(TIMEOUT);
+  @AutoClose private final EventFeatures events = new EventFeatures(TIMEOUT);
 
   RollingUpgradeIT() throws IOException {}
 
   @Test
   void keepsStateAndPagesOnce() throws Exception {
     paged.addAll(SourceFeatures.ALERTS);
-    paged.add(OnCallFeatures.ALERT);
+    // The schedule's first person, and the one whom a step names.
+    paged.addAll(List.of(OnCallFeatures.ALERT, OnCallFeatures.ALERT));
     try (var sink = new WebhookSink("127.0.0.1");
         var cluster = Cluster.on(List.of(HOST, HOST), product(), folder, writeConfig(sink))) {
       Member a = cluster.member(0);
@@ -108,6 +110,7 @@ final class RollingUpgradeIT {
       Waiting.pause(Duration.ofSeconds(4));
       mail.assertEachArrivedOnce();
       mail.assertEachHasTheLayout();
+      events.assertEachArrivedOnce();
       problems.assertNone(cluster);
       assertThat(sink.pages())
           .flatExtracting(WebhookSink.Page::alerts)
@@ -124,7 +127,8 @@ final class RollingUpgradeIT {
             onCall.settings()
                 + SourceFeatures.SETTINGS
                 + ProblemFeatures.SETTINGS
-                + IncidentFeatures.SETTINGS
+                + "event_senders: {%s, %s}\n"
+                    .formatted(IncidentFeatures.SENDER, EventFeatures.SENDER)
                 + DeferredMail.LAYOUT);
     Path perSource = Files.writeString(folder.resolve(SourceFeatures.FILE), SourceFeatures.RULES);
     return new Product.Upgraded(
@@ -146,9 +150,11 @@ final class RollingUpgradeIT {
         CONFIG.formatted(
             OnCallFeatures.ROUTE,
             DeferredMail.ROUTE,
+            EventFeatures.ROUTE,
             sink.url(),
             onCall.receivers(),
-            mail.receiver()));
+            mail.receiver(),
+            events.receiver()));
   }
 
   /// Restarts a member while its peer is paused, so that its state can only come from its disk.
@@ -222,7 +228,10 @@ final class RollingUpgradeIT {
       incidents.respond(cluster.member(i), phase + i);
     }
     onCall.awaitPages(cluster, sink);
-    added.exchange(phase, cluster, paged.size() + mail.alerts().size());
+    incidents.awaitPages(sink, TIMEOUT);
+    events.exchange(phase, cluster);
+    added.exchange(
+        phase, cluster, paged.size() + mail.alerts().size() + events.notificationCount());
     sources.assertRulesRun(cluster, start);
     mail.awaitRetries();
     problems.assertNone(cluster);
