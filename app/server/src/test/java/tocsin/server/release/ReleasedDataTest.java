@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -292,7 +293,14 @@ final class ReleasedDataTest {
         .containsExactlyInAnyOrderElementsOf(
             expected(List.of("fixture", "fixture", "fixture"), List.of("fixture", "peer")));
     assertThat(open(SenderStatusSchema.MAP).get("fixture").since()).isBetween(origin, loop.now());
-    assertThat(open(OutboxSchema.MAP).values())
+    var outbox = new HashMap<>(open(OutboxSchema.MAP));
+    if (source == Source.DIRECTORY_0_9_0 || source == Source.BACKUP_0_9_0) {
+      // In this recording, the page after shadow mode had to wait before it was delivered.
+      assertThat(outbox.remove(new LogKey("{}:{alertname=\"Shadowed\"}", "pager", "webhook", 0)))
+          .extracting(OutboxEntry::state, OutboxEntry::attempts, OutboxEntry::cause)
+          .containsExactly(OutboxEntry.State.SETTLED, 0, "queued");
+    }
+    assertThat(outbox.values())
         .extracting(
             OutboxEntry::state, OutboxEntry::attempts, OutboxEntry::firing, OutboxEntry::cause)
         .containsExactly(

@@ -270,10 +270,11 @@ final class ResumedMember implements AutoCloseable {
 
   /// Makes a change on the pipeline's loop, which must complete within a second.
   void apply(Function<AlertPipeline, CompletableFuture<?>> change) {
-    var result = CompletableFuture.supplyAsync(() -> change.apply(pipeline), loop::execute);
+    var results = new ArrayList<CompletableFuture<?>>();
+    loop.execute(() -> results.add(change.apply(pipeline)));
     loop.advance(Duration.ofSeconds(1));
-    assertThat(result).isCompleted();
-    assertThat(result.join()).isCompleted();
+    assertThat(results).hasSize(1);
+    assertThat(results.getFirst()).isCompleted();
   }
 
   Instant now() {
