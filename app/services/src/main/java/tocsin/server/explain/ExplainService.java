@@ -148,7 +148,9 @@ public record ExplainService(ExplainSource source, RuleSource rules) {
             : input.rejections().unlistedAlerts(matchers);
     var notes = new ArrayList<>(notes(input, found, alerts, at));
     if (at.isEmpty()) {
-      notes.addAll(new SourceCauses(rules, input.groups(), matchers).notes(found));
+      notes.addAll(
+          new SourceCauses(rules, input.groups(), matchers)
+              .notes(found, alerts.stream().map(AlertReport::labels).toList()));
       differing("rule files", RuleMemberView::rulesHash).ifPresent(notes::add);
       differing("routing", RuleMemberView::routingHash).ifPresent(notes::add);
     }

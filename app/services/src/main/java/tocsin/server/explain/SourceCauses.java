@@ -118,15 +118,20 @@ record SourceCauses(RuleSource source, List<RuleGroupView> groups, List<Matcher>
         .toList();
   }
 
-  /// The silent sources that some rules read, and the series that they may be missing.
-  List<Cause> notes(List<RuleReport> rules) {
+  /// The silent sources that some rules read, the stopped targets of some alerts, and the series
+  /// that the rules may be missing.
+  List<Cause> notes(List<RuleReport> rules, List<Labels> alerts) {
     SourceReport report = source.sources();
     Stream<Cause> silent =
         report.sources().stream()
             .filter(each ->
-                (each.state() == SourceReport.State.SILENT
-                        || each.state() == SourceReport.State.STOPPED)
-                    && LiveData.mayMatch(matchers, each.labels()))
+                switch (each.state()) {
+                  case SILENT -> LiveData.mayMatch(matchers, each.labels());
+                  case STOPPED ->
+                      alerts.stream()
+                          .anyMatch(alert -> SourceSeries.hasLabels(alert, each.labels()));
+                  default -> false;
+                })
             .filter(each ->
                 rules.stream()
                     .anyMatch(rule -> each.files().contains(SourceGroups.writtenFile(rule.file()))))

@@ -25,6 +25,7 @@ import tocsin.rules.RuleGroupView;
 import tocsin.rules.RuleGroupView.LateAlert;
 import tocsin.rules.RuleGroupView.LateAlert.Effect;
 import tocsin.rules.RuleSpec;
+import tocsin.server.sources.SourceReport;
 
 class RuleDiagnosisTest implements RuleSource {
   private static final Instant NOW = TestSamples.NOW;
@@ -32,6 +33,7 @@ class RuleDiagnosisTest implements RuleSource {
   private final TestSamples samples = new TestSamples();
   private List<RuleGroupMark.Tick> ticks = List.of();
   private boolean shadowed;
+  private List<SourceReport.Source> sources = List.of();
   private boolean routes = true;
   private String lastError = "";
   private List<RuleGroupView> groups = List.of();
@@ -52,6 +54,35 @@ class RuleDiagnosisTest implements RuleSource {
 
   private void add(Labels series, double value) {
     samples.add(series, NOW, value);
+  }
+
+  @Override
+  public SourceReport sources() {
+    return new SourceReport(sources, List.of());
+  }
+
+  @Test
+  void onlyTheAlertsOfStoppedTargetsAreSaidToEndWithTheirSamples() {
+    Labels rack = Labels.of("rack", "r2");
+    sources =
+        List.of(
+            new SourceReport.Source(
+                rack,
+                SourceReport.State.STOPPED,
+                Optional.of(NOW),
+                Optional.empty(),
+                0,
+                List.of("rules.yml")));
+    var rule =
+        List.of(RuleReport.notLoaded("HostDown", "rules.yml", new Cause(Reason.NOT_EVALUATED, "")));
+    var causes = new SourceCauses(this, List.of(), List.of());
+
+    assertThat(causes.notes(rule, List.of(rack.with("instance", "a"))))
+        .map(Cause::text)
+        .singleElement()
+        .asString()
+        .startsWith("Alerts of the targets with rack=r2 end because their samples stopped at ");
+    assertThat(causes.notes(rule, List.of(Labels.of("rack", "r1")))).isEmpty();
   }
 
   @Override
