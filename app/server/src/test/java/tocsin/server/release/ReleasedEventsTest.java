@@ -118,32 +118,41 @@ final class ReleasedEventsTest {
     var edited = new EventSender("site", site.key(), Labels.of("team", "bank"), site.timeout());
     try (var member = resume()) {
       Item item = item(edited, "LinkDown", started(), Optional.of(fixture.stopped()));
-      report(member, edited, new WebhookMessage("", true, Cause.CHANGE, List.of(), List.of(item)));
+      report(
+          member,
+          edited,
+          new WebhookMessage("", true, Cause.CHANGE, 0, 0, List.of(), List.of(item)));
 
       assertThat(firing(member, "DiskFull", "LinkDown")).containsExactly("DiskFull");
     }
   }
 
+  /// The first message gives no reason, so `DiskSlow` gets its sender's whole timeout.
   @Test
   void aResolvedGroupEndsOnlyTheAlertsThatWereSentTogether() throws Exception {
     try (var member = resume()) {
+      EventSender site = sender("site");
+      List<Item> slow = List.of(item(site, "DiskSlow", started(), Optional.empty()));
+      report(
+          member, site, new WebhookMessage("disks", false, Cause.UNKNOWN, 0, 0, slow, List.of()));
       reportResolved(member, "DiskFull", started(), fixture.stopped());
+      member.run(Map.of(), fixture.second(fixture.stopped()) + 590);
+      assertThat(firing(member, "DiskFull", "DiskSlow", "LinkDown"))
+          .containsExactly("DiskSlow", "LinkDown");
 
+      member.run(Map.of(), fixture.second(fixture.stopped()) + 630);
       assertThat(firing(member, "DiskFull", "DiskSlow", "LinkDown")).containsExactly("LinkDown");
     }
   }
 
   @Test
-  void lateCopiesFromAnEarlierIncidentChangeNothing() throws Exception {
+  void aLateResolutionOfAnEarlierIncidentEndsNothing() throws Exception {
     Instant earlier = started().minus(Duration.ofHours(1));
     try (var member = resume()) {
       reportResolved(member, "DiskFull", earlier, earlier.plusSeconds(60));
-      reportFiring(member, "Finished", "Finished", earlier);
       member.run(Map.of(), 150);
-      assertThat(firing(member, "DiskFull", "DiskSlow")).containsExactly("DiskFull", "DiskSlow");
 
-      member.run(Map.of(), 400);
-      assertThat(member.pages("Finished")).isEmpty();
+      assertThat(firing(member, "DiskFull", "DiskSlow")).containsExactly("DiskFull", "DiskSlow");
     }
   }
 
@@ -255,14 +264,15 @@ final class ReleasedEventsTest {
   private static void reportFiring(ResumedMember member, String group, String name, Instant start) {
     EventSender site = sender("site");
     List<Item> firing = List.of(item(site, name, start, Optional.empty()));
-    report(member, site, new WebhookMessage(group, false, Cause.CHANGE, firing, List.of()));
+    report(member, site, new WebhookMessage(group, false, Cause.CHANGE, 0, 0, firing, List.of()));
   }
 
   private static void reportResolved(
       ResumedMember member, String name, Instant start, Instant end) {
     EventSender site = sender("site");
     List<Item> resolved = List.of(item(site, name, start, Optional.of(end)));
-    report(member, site, new WebhookMessage("disks", true, Cause.CHANGE, List.of(), resolved));
+    report(
+        member, site, new WebhookMessage("disks", true, Cause.CHANGE, 0, 0, List.of(), resolved));
   }
 
   private static void report(ResumedMember member, EventSender sender, WebhookMessage message) {

@@ -24,7 +24,6 @@ import tocsin.promql.ConstantLabelFinder;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SourceException;
 import tocsin.storage.ha.ElectionSchema;
-import tocsin.storage.ha.SharedRequests;
 
 /// What a member had learnt of the HA pair in [ReplicasFixtureGenerator].
 @ParameterizedClass
@@ -92,7 +91,9 @@ final class ReleasedReplicasTest {
     try (var member = resume()) {
       assertThat(series(member, Sources.SHARED_REQUESTS))
           .extracting(
-              labels -> SharedRequests.jobOf(name -> labels.get("scraped_" + name)),
+              labels ->
+                  Labels.of(
+                      "cluster", labels.get("scraped_cluster"), "job", labels.get("scraped_job")),
               labels -> labels.get("group"))
           .containsExactlyInAnyOrder(tuple(node, group), tuple(node.with("job", "web"), group));
     }

@@ -21,8 +21,9 @@ import tocsin.jepsen.process.WebhookSink;
 /// peer's record:
 ///
 /// 1. A message has two firing alerts.
-/// 2. The group's resolution lists one of them, and ends both.
-/// 3. A late copy from an earlier incident opens nothing.
+/// 2. A late resolution of an earlier incident ends nothing.
+/// 3. The group's resolution lists one of them, and ends the other within ten minutes.
+/// 4. The other is resolved too.
 final class EventFeatures implements AutoCloseable {
   private static final String KEY = "fedcba9876543210fedcba9876543210";
 
@@ -56,9 +57,19 @@ final class EventFeatures implements AutoCloseable {
       String unlisted = group + "Unlisted";
       report(member, group, "firing", start, listed, unlisted);
       awaitNotifications("firing", listed, unlisted);
-      report(cluster.member(1 - i), group, "resolved", start, listed);
-      awaitNotifications("resolved", listed, unlisted);
-      report(member, group, "firing", start.minus(Duration.ofHours(1)), listed);
+      Member peer = cluster.member(1 - i);
+      report(peer, group, "resolved", start.minus(Duration.ofHours(1)), listed);
+      assertThat(ends(peer, listed)).singleElement().matches(end -> !isSoon(end));
+      report(peer, group, "resolved", start, listed);
+      awaitNotifications("resolved", listed);
+      for (Member each : cluster.members()) {
+        Waiting.until(
+            unlisted + " ends soon on " + each.name(),
+            timeout,
+            () -> ends(each, unlisted).stream().allMatch(EventFeatures::isSoon));
+      }
+      report(member, group, "resolved", start, unlisted);
+      awaitNotifications("resolved", unlisted);
     }
     for (Member member : cluster.members()) {
       Waiting.until(
@@ -70,6 +81,21 @@ final class EventFeatures implements AutoCloseable {
                   .json()
                   .isEmpty());
     }
+  }
+
+  /// When the firing alerts of a name will expire.
+  private static List<Instant> ends(Member member, String name) {
+    return Http.get(member.uri("/api/v2/alerts?filter=alertname%3D" + name))
+        .required()
+        .json()
+        .findValuesAsText("endsAt")
+        .stream()
+        .map(Instant::parse)
+        .toList();
+  }
+
+  private static boolean isSoon(Instant end) {
+    return end.isBefore(Instant.now().plus(Duration.ofMinutes(10)));
   }
 
   int notificationCount() {
@@ -103,7 +129,9 @@ final class EventFeatures implements AutoCloseable {
             .formatted(
                 status,
                 startsAt,
-                status.equals("resolved") ? Instant.now() : "0001-01-01T00:00:00Z");
+                status.equals("resolved")
+                    ? startsAt.plus(Duration.ofMinutes(30))
+                    : "0001-01-01T00:00:00Z");
     String alerts =
         Arrays.stream(names)
             .map(name -> alert.replace("NAME", name))
