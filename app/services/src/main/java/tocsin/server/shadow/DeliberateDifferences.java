@@ -1,10 +1,10 @@
 package tocsin.server.shadow;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import tocsin.server.shadow.ShadowReport.Result;
 import tocsin.server.shadow.ShadowReport.Row;
 
@@ -12,7 +12,7 @@ import tocsin.server.shadow.ShadowReport.Row;
 ///
 /// A difference has consequences: the two systems then have other timers and notification logs,
 /// until they send the same at the same time again. Those never excuse a cause that a diagnosis has
-/// found, or alerts that Tocsin has not sent.
+/// found, alerts that Tocsin has not sent, or repeats that only one system sends.
 ///
 /// @param timeline the group's notifications, oldest first
 /// @param inSync by position, whether the other system sent the same within the tolerance
@@ -24,84 +24,66 @@ record DeliberateDifferences(List<Observation> timeline, BitSet inSync, Duration
   ///
   /// @param index the position of Tocsin's notification, or of the copy if there is none
   Row apply(Row row, int index) {
-    Optional<Difference> own = Difference.of(timeline.get(index));
-    boolean isUnpaired = row.delay().isEmpty();
-    if (isUnpaired && own.isPresent()) {
-      return deliberate(row, own.get().text());
+    Observation sent = row.notification();
+    Optional<Difference> own = Difference.of(sent);
+    if (own.isPresent() && (!sent.fromAlertmanager() || row.result() == Result.MATCHING)) {
+      return new Row(Result.DELIBERATE, sent, row.delay(), own.get().text());
     }
-    if (row.result() == Result.MATCHING
-        || row.result() == Result.PENDING
-        || !row.notification().diagnosis().isEmpty()) {
+    List<Difference> causes = sinceInSync(index);
+    own.ifPresent(causes::addFirst);
+    boolean hasMovedTimer = causes.contains(Difference.MUTE_ENDED);
+    Optional<Observation> next = ownAmong(timeline.subList(index + 1, timeline.size()));
+    boolean isSentNext = next.filter(each -> covers(each, sent)).isPresent();
+    boolean isSentSoon = isSentNext && !next.get().at().isAfter(sent.at().plus(tolerance));
+    if (row.result() == Result.MISSING && isSentSoon) {
+      Difference.of(next.get()).filter(Difference.CYCLE::equals).ifPresent(causes::add);
+    }
+    boolean follows =
+        switch (row.result()) {
+          case MISSING ->
+              !isLoneRepeat(index)
+                  && (wasSent(sent, index) || isSentSoon || (isSentNext && hasMovedTimer));
+          case LATE -> wasSent(sent, index) || hasMovedTimer;
+          case EXTRA -> !isLoneRepeat(index);
+          case MATCHING, PENDING, DELIBERATE -> false;
+        };
+    if (!follows || causes.isEmpty() || sent.hasCause()) {
       return row;
     }
-    Optional<Difference> cause =
-        switch (row.result()) {
-          case MISSING -> ofMissing(index);
-          case LATE -> earlier(index).filter(each -> delays(each, index));
-          default -> earlier(index);
-        };
-    return cause
-        .map(each -> deliberate(row, "Follows from a difference: " + each.text()))
-        .orElse(row);
+    String prefix = own.isPresent() ? "" : "Follows from a difference: ";
+    return new Row(Result.DELIBERATE, sent, row.delay(), prefix + causes.getFirst().text());
   }
 
-  private static Row deliberate(Row row, String reason) {
-    return new Row(Result.DELIBERATE, row.notification(), row.delay(), reason);
-  }
-
-  /// The latest difference since the systems were last in sync.
-  private Optional<Difference> earlier(int index) {
-    for (int i = index - 1; i >= Math.max(0, index - MAX_EARLIER); i--) {
-      Optional<Difference> found = Difference.of(timeline.get(i));
-      if (inSync.get(i)) {
-        break;
-      }
-      if (found.isPresent()) {
-        return found;
-      }
+  /// The differences since the systems were last in sync, latest first.
+  private List<Difference> sinceInSync(int index) {
+    var found = new ArrayList<Difference>();
+    for (int i = index - 1; i >= Math.max(0, index - MAX_EARLIER) && !inSync.get(i); i--) {
+      Difference.of(timeline.get(i)).ifPresent(found::add);
     }
-    return Optional.empty();
+    return found;
   }
 
-  /// The end of a mute moves the group's timer. Any additional notification moves its repeats.
-  private boolean delays(Difference cause, int own) {
-    return cause == Difference.MUTE_ENDED
-        || ownBefore(own).filter(timeline.get(own)::isEquivalent).isPresent();
+  /// Whether a system repeats alerts that both should send, and the other has sent nothing since
+  /// its last time. The repeats of timers that were only moved take turns.
+  private boolean isLoneRepeat(int index) {
+    Observation sent = timeline.get(index);
+    return index > 0 && sent.repeats(timeline.get(index - 1));
   }
 
-  private Optional<Difference> ofMissing(int index) {
-    Observation copy = timeline.get(index);
-    Optional<Observation> before = ownBefore(index);
-    Optional<Observation> after = ownAfter(index);
-    boolean hasChosenAlertToo =
-        Stream.concat(before.stream(), after.filter(each -> isSoon(copy, each)).stream())
-            .filter(each -> Difference.of(each).equals(Optional.of(Difference.CYCLE)))
-            .anyMatch(each -> each.firing() > copy.firing());
-    if (hasChosenAlertToo) {
-      return Optional.of(Difference.CYCLE);
-    }
-    if (before.filter(copy::isEquivalent).isPresent()) {
-      return earlier(index);
-    }
-    return after
-        .filter(copy::isEquivalent)
-        .flatMap(_ -> earlier(index))
-        .filter(Difference.MUTE_ENDED::equals);
+  /// Whether Tocsin's last notification before a position had all that it should of a copy.
+  private boolean wasSent(Observation copy, int index) {
+    return copy.diagnosis().endsWith(Observation.NOTHING_NEW)
+        || ownAmong(timeline.subList(0, index).reversed())
+            .filter(own -> covers(own, copy))
+            .isPresent();
   }
 
-  private boolean isSoon(Observation copy, Observation own) {
-    return !own.at().isAfter(copy.at().plus(tolerance));
+  private static boolean covers(Observation own, Observation copy) {
+    boolean hasChosenAlert = Difference.of(own).equals(Optional.of(Difference.CYCLE));
+    return own.isEquivalent(copy) || (hasChosenAlert && own.firing() > copy.firing());
   }
 
-  private Optional<Observation> ownBefore(int index) {
-    return firstOwn(timeline.subList(0, index).reversed());
-  }
-
-  private Optional<Observation> ownAfter(int index) {
-    return firstOwn(timeline.subList(index + 1, timeline.size()));
-  }
-
-  private static Optional<Observation> firstOwn(List<Observation> nearestFirst) {
+  private static Optional<Observation> ownAmong(List<Observation> nearestFirst) {
     return nearestFirst.stream()
         .limit(MAX_EARLIER)
         .filter(each -> !each.fromAlertmanager())

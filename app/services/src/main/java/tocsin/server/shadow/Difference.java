@@ -3,14 +3,16 @@ package tocsin.server.shadow;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// A notification that Tocsin sends on purpose, and that Alertmanager loses.
+/// A reason for which Tocsin notifies differently from Alertmanager on purpose.
 ///
-/// Its text is stored as the diagnosis of an [Observation], which members of earlier releases show
+/// Its text begins the stored diagnosis of an [Observation], which members of earlier releases show
 /// as it is. Do not change a text.
 enum Difference {
   CYCLE("Tocsin sends one of the alerts that inhibit each other; Alertmanager sends none"),
   MUTE_ENDED("Tocsin notifies when a mute ends; Alertmanager waits for group_interval"),
-  MUTED_RESOLUTION("Tocsin resolves a notified alert that is muted; Alertmanager does not");
+  MUTED_RESOLUTION("Tocsin resolves a notified alert that is muted; Alertmanager does not"),
+  FORGOTTEN_INHIBITOR(
+      "Tocsin keeps an alert inhibited; Alertmanager forgot one inhibitor when another resolved");
 
   private final String text;
 
@@ -22,7 +24,7 @@ enum Difference {
     return text;
   }
 
-  static Optional<Difference> of(Observation observation) {
-    return Stream.of(values()).filter(each -> each.text.equals(observation.diagnosis())).findAny();
+  static Optional<Difference> of(Observation sent) {
+    return Stream.of(values()).filter(each -> sent.diagnosis().startsWith(each.text)).findAny();
   }
 }

@@ -70,7 +70,8 @@ final class GroupComparison {
         int copy = isCopyFirst ? pair.first() : pair.second();
         int own = isCopyFirst ? pair.second() : pair.first();
         rows.put(own, paired(timeline.get(copy), timeline.get(own)));
-        inSync.set(own, pair.gap().compareTo(tolerance) <= 0);
+        boolean isSame = Difference.of(timeline.get(copy)).isEmpty();
+        inSync.set(own, isSame && pair.gap().compareTo(tolerance) <= 0);
       }
     }
     for (int i = paired.nextClearBit(0); i < timeline.size(); i = paired.nextClearBit(i + 1)) {
@@ -107,9 +108,9 @@ final class GroupComparison {
         "Tocsin was " + text(delay.abs()) + (delay.isNegative() ? " earlier" : " later");
     if (delay.compareTo(tolerance) > 0) {
       String cause =
-          copy.diagnosis().isEmpty()
-              ? "It had the alerts unmuted; compare group timers and rate limits"
-              : copy.diagnosis();
+          copy.hasCause()
+              ? copy.diagnosis()
+              : "It had the alerts unmuted; compare group timers and rate limits";
       return new Row(Result.LATE, copy, Optional.of(delay), timing + ". " + cause);
     }
     String contents = copy.firing() == 0 ? "Both resolved the group" : "Same firing alerts";
@@ -135,7 +136,7 @@ final class GroupComparison {
         sent.fromAlertmanager() ? Result.MISSING : Result.EXTRA,
         sent,
         Optional.empty(),
-        sent.diagnosis().isEmpty() ? inferReason(index) : sent.diagnosis());
+        sent.hasCause() ? sent.diagnosis() : inferReason(index));
   }
 
   /// Explains a difference by the other system's closest notification.

@@ -2,6 +2,7 @@ package tocsin.server.shadow;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import tocsin.labels.Labels;
 import tocsin.notify.Notification;
 
@@ -26,6 +27,15 @@ public record GroupNotification(
             (alert.isResolved(notification.now()) ? resolved : firing).add(alert.labels()));
     return new GroupNotification(
         notification.receiver(), notification.groupKey(), firing, resolved, 0);
+  }
+
+  GroupNotification without(Set<Labels> alerts) {
+    return new GroupNotification(
+        receiver,
+        groupKey,
+        firing.stream().filter(each -> !alerts.contains(each)).toList(),
+        resolved.stream().filter(each -> !alerts.contains(each)).toList(),
+        truncated);
   }
 
   /// The alerts that decide the status: the firing ones, or else the resolved ones.

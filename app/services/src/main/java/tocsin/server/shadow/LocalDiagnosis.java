@@ -1,13 +1,23 @@
 package tocsin.server.shadow;
 
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import tocsin.inhibit.InhibitRule;
+import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
+import tocsin.nflog.LogEntry;
 import tocsin.notify.Integration;
 import tocsin.oncall.ReceiverGraph;
 import tocsin.pipeline.AlertPipeline;
+import tocsin.pipeline.AlertStatus;
 import tocsin.pipeline.AlertView;
 import tocsin.routing.Route;
 
@@ -17,8 +27,76 @@ record LocalDiagnosis(
     AlertPipeline pipeline, ReceiverGraph reach, GroupNotification copy, Instant now) {
   private static final int MAX_ALERTS = 1_000;
 
-  String find() {
-    return receiverProblem().or(this::alertProblem).or(this::groupState).orElse("");
+  /// Summarizes the copy, without expecting Tocsin to send the alerts that Alertmanager sent
+  /// because of a [Difference#FORGOTTEN_INHIBITOR].
+  Observation observe(Set<Labels> sentByMistake) {
+    GroupNotification shared = copy.without(sentByMistake);
+    Optional<String> cause = receiverProblem().or(() -> alertProblem(shared)).or(this::groupState);
+    var notes = new StringJoiner(". ");
+    if (!sentByMistake.isEmpty()) {
+      notes.add(Difference.FORGOTTEN_INHIBITOR.text());
+    }
+    if (hasNothingNew(shared)) {
+      notes.add(Observation.NOTHING_NEW);
+    }
+    return Observation.of(true, now, copy, shared.firing(), cause.orElse(notes.toString()));
+  }
+
+  /// The copy's inhibited alerts whose inhibitor Alertmanager may have forgotten, each with that
+  /// inhibitor: another source of the same rule, with the same `equal` labels, has resolved.
+  ///
+  /// @param isRepeat whether the last copy had these alerts by mistake. The resolved source may
+  ///   have left the store since
+  Map<Labels, Labels> forgettableInhibitors(boolean isRepeat) {
+    var found = new HashMap<Labels, Labels>();
+    var resolved = new HashMap<InhibitRule, Set<List<String>>>();
+    Stream.concat(copy.firing().stream(), copy.resolved().stream())
+        .limit(copy.truncated() > 0 ? 0 : MAX_ALERTS)
+        .forEach(target ->
+            inhibitor(target)
+                .filter(source -> isRepeat || hasResolvedSource(source, target, resolved))
+                .ifPresent(source -> found.put(target, source)));
+    return found;
+  }
+
+  private Optional<Labels> inhibitor(Labels target) {
+    return pipeline
+        .views()
+        .alert(target.fingerprint())
+        .filter(view -> view.status().silencedBy().isEmpty())
+        .flatMap(view -> view.status().inhibitedBy().stream().findFirst())
+        .flatMap(pipeline.views()::alert)
+        .map(view -> view.alert().labels());
+  }
+
+  private boolean hasResolvedSource(
+      Labels source, Labels target, Map<InhibitRule, Set<List<String>>> cache) {
+    return pipeline.config().inhibitRules().stream()
+        .filter(rule -> rule.inhibits(source, target))
+        .anyMatch(rule ->
+            cache.computeIfAbsent(rule, this::resolvedSources).contains(rule.common(target)));
+  }
+
+  /// The values of a rule's `equal` labels for which a source has resolved.
+  private Set<List<String>> resolvedSources(InhibitRule rule) {
+    return pipeline.views().candidates(rule.source()).stream()
+        .filter(alert -> alert.isResolved(now) && rule.isSource(alert.labels()))
+        .map(alert -> rule.common(alert.labels()))
+        .collect(Collectors.toSet());
+  }
+
+  /// Whether Tocsin has notified all of these firing alerts and none of the resolved ones, unless
+  /// the digests show that anyway.
+  private boolean hasNothingNew(GroupNotification shared) {
+    Set<Fingerprint> notified =
+        pipeline.notifications().lastNotifications(copy.groupKey(), copy.receiver()).stream()
+            .max(Comparator.comparing(LogEntry::at))
+            .map(LogEntry::notified)
+            .orElse(Set.of());
+    return copy.truncated() == 0
+        && (notified.isEmpty() || notified.size() > shared.firing().size())
+        && shared.firing().stream().map(Labels::fingerprint).allMatch(notified::contains)
+        && shared.resolved().stream().map(Labels::fingerprint).noneMatch(notified::contains);
   }
 
   /// The integrations that Tocsin has for the receiver.
@@ -41,33 +119,29 @@ record LocalDiagnosis(
         : Optional.empty();
   }
 
-  private Optional<String> alertProblem() {
-    return copy.subject().stream()
+  private Optional<String> alertProblem(GroupNotification shared) {
+    return shared.subject().stream()
         .limit(MAX_ALERTS)
-        .flatMap(labels -> problem(labels).stream())
+        .flatMap(labels -> problem(labels, shared.firing().isEmpty()).stream())
         .findFirst();
   }
 
-  private Optional<String> problem(Labels labels) {
+  private Optional<String> problem(Labels labels, boolean isListedAsResolved) {
     Optional<AlertView> known = pipeline.views().alert(labels.fingerprint());
     if (known.isEmpty()) {
       return Optional.of("Tocsin had not received " + labels);
     }
-    AlertView view = known.get();
-    if (!view.status().silencedBy().isEmpty()) {
+    AlertStatus status = known.get().status();
+    if (!status.silencedBy().isEmpty()) {
       return Optional.of(
-          "Silence " + view.status().silencedBy().getFirst() + " muted " + labels + " in Tocsin");
+          "Silence %s muted %s in Tocsin".formatted(status.silencedBy().getFirst(), labels));
     }
-    if (!view.status().inhibitedBy().isEmpty()) {
+    if (!status.inhibitedBy().isEmpty()) {
       return Optional.of(
-          "Alert "
-              + view.status().inhibitedBy().getFirst()
-              + " inhibited "
-              + labels
-              + " in Tocsin");
+          "Alert %s inhibited %s in Tocsin".formatted(status.inhibitedBy().getFirst(), labels));
     }
-    boolean resolved = view.alert().isResolved(now);
-    if (resolved != copy.firing().isEmpty()) {
+    boolean resolved = known.get().alert().isResolved(now);
+    if (resolved != isListedAsResolved) {
       return Optional.of(
           labels + (resolved ? " was resolved" : " was still firing") + " in Tocsin");
     }

@@ -2,14 +2,12 @@ package tocsin.server.shadow;
 
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import tocsin.replica.ReplicatedMap;
 
 /// Stores what both systems notified. Confined to the loop of its map.
@@ -46,12 +44,10 @@ final class ObservationLog {
     return map.put(UUID.randomUUID().toString(), observation);
   }
 
-  /// When the oldest copy of Alertmanager's notifications to a receiver arrived.
-  Optional<Instant> firstCopyFor(String receiver) {
+  /// The copies of Alertmanager's notifications to a receiver.
+  Stream<Observation> copiesFor(String receiver) {
     return all().stream()
-        .filter(each -> each.fromAlertmanager() && each.receiver().equals(receiver))
-        .map(Observation::at)
-        .min(Comparator.naturalOrder());
+        .filter(each -> each.fromAlertmanager() && each.receiver().equals(receiver));
   }
 
   List<Observation> all() {

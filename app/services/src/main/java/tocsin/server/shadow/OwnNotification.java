@@ -1,7 +1,9 @@
 package tocsin.server.shadow;
 
-import java.util.List;
+import static java.util.stream.Collectors.toSet;
+
 import java.util.Optional;
+import java.util.Set;
 import tocsin.alert.Alert;
 import tocsin.inhibit.Cycle;
 import tocsin.labels.Labels;
@@ -22,12 +24,10 @@ record OwnNotification(Optional<Difference> difference, GroupNotification shared
     Views views = pipeline.views();
     Notification notification = request.notification();
     GroupNotification sent = GroupNotification.of(notification);
-    List<Labels> plain =
-        sent.firing().stream().filter(each -> !isChosenFromCycle(each, views)).toList();
-    if (plain.size() < sent.firing().size()) {
-      return new OwnNotification(
-          Optional.of(Difference.CYCLE),
-          new GroupNotification(sent.receiver(), sent.groupKey(), plain, sent.resolved(), 0));
+    Set<Labels> chosen =
+        sent.firing().stream().filter(each -> isChosenFromCycle(each, views)).collect(toSet());
+    if (!chosen.isEmpty()) {
+      return new OwnNotification(Optional.of(Difference.CYCLE), sent.without(chosen));
     }
     if (sent.firing().isEmpty() && request.context().firingElsewhere() > 0) {
       return new OwnNotification(Optional.empty(), sent);

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -20,6 +22,9 @@ final class RemoteDiagnosis {
 
   private static final Duration MAX_WAIT = Duration.ofMillis(500);
 
+  /// Higher keeps Alertmanager's webhook waiting; lower reports more rows of a storm as missing.
+  private static final Duration MAX_WAIT_FOR_COPY = Duration.ofSeconds(4);
+
   private final AlertmanagerClient client;
 
   /// Alertmanager refuses all its readers beyond a few requests at once.
@@ -31,22 +36,45 @@ final class RemoteDiagnosis {
     this.client = client;
   }
 
+  /// Whether there are alerts, and Alertmanager is known to have all of them firing.
+  boolean areAllFiring(Set<Labels> wanted) {
+    Optional<Labels> shared = wanted.stream().reduce(Labels::sharedWith);
+    try {
+      return shared.isPresent()
+          && alerts(shared.get(), MAX_WAIT_FOR_COPY).orElse(Map.of()).keySet().containsAll(wanted);
+    } catch (IOException | IllegalArgumentException _) {
+      return false;
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
+
   /// Returns the empty string if no cause is found.
   String find(GroupNotification sent, Labels groupLabels) throws InterruptedException {
-    if (!limiter.tryAcquire(MAX_WAIT)
-        || !requests.tryAcquire(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
-      return "";
-    }
-    var alerts = new HashMap<Labels, JsonNode>();
     try {
-      client
-          .alerts(groupLabels)
-          .forEach(alert -> alerts.put(AlertmanagerJson.labels(alert), alert));
+      return alerts(groupLabels, MAX_WAIT).map(alerts -> find(sent, alerts)).orElse("");
     } catch (IOException | IllegalArgumentException e) {
       return "Reading Alertmanager's alerts failed: " + e.getMessage();
+    }
+  }
+
+  /// The firing alerts that have these labels. Empty if the limits allow no request in time.
+  private Optional<Map<Labels, JsonNode>> alerts(Labels labels, Duration wait)
+      throws IOException, InterruptedException {
+    if (!limiter.tryAcquire(wait) || !requests.tryAcquire(wait.toMillis(), TimeUnit.MILLISECONDS)) {
+      return Optional.empty();
+    }
+    try {
+      var alerts = new HashMap<Labels, JsonNode>();
+      client.alerts(labels).forEach(alert -> alerts.put(AlertmanagerJson.labels(alert), alert));
+      return Optional.of(alerts);
     } finally {
       requests.release();
     }
+  }
+
+  private static String find(GroupNotification sent, Map<Labels, JsonNode> alerts) {
     return Stream.concat(
             sent.firing().stream()
                 .flatMap(labels -> problem(labels, alerts.get(labels), sent.receiver()).stream()),

@@ -8,14 +8,15 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tocsin.labels.Labels;
 import tocsin.loop.EventLoop;
 import tocsin.net.WebUrl;
 import tocsin.nflog.LogKey;
@@ -141,7 +142,8 @@ public final class ShadowMode implements AutoCloseable {
     if (isReported) {
       GroupNotification sent = GroupNotification.of(notification);
       LogKey key = integration.key(sent.groupKey(), sent.receiver());
-      Observation observation = Observation.of(false, Instant.now(), sent, diagnose(request, key));
+      Observation observation =
+          Observation.of(false, Instant.now(), sent, sent.firing(), diagnose(request, key));
       loop.executeUnbounded(() -> {
         log.add(observation);
         if (mayBeUnsent(notification, observation)) {
@@ -176,7 +178,8 @@ public final class ShadowMode implements AutoCloseable {
     if (!observation.diagnosis().isEmpty()) {
       return true;
     }
-    Optional<Instant> firstCopy = log.firstCopyFor(observation.receiver());
+    Optional<Instant> firstCopy =
+        log.copiesFor(observation.receiver()).map(Observation::at).min(Comparator.naturalOrder());
     return firstCopy.isPresent()
         && notification.alerts().stream()
             .anyMatch(alert -> alert.startsAt().isAfter(firstCopy.get()));
@@ -191,10 +194,19 @@ public final class ShadowMode implements AutoCloseable {
 
   /// Records a copy of one of Alertmanager's notifications. Blocks until it is durable.
   public void receive(GroupNotification copy) {
-    loop.ask(() -> receiveOnLoop(copy)).thenCompose(written -> written).join();
+    Received received = loop.ask(() -> receiveOnLoop(copy)).join();
+    if (modes.pause().isEmpty()) {
+      Observation observation =
+          diagnosis.areAllFiring(received.inhibitors()) ? received.ifForgotten() : received.plain();
+      loop.ask(() -> log.add(observation)).thenCompose(written -> written).join();
+    }
   }
 
-  private CompletionStage<Void> receiveOnLoop(GroupNotification copy) {
+  /// A copy, summarized in two ways. Alertmanager has forgotten the inhibitors only if they fire
+  /// there too. Otherwise Tocsin has missed their resolution, and the page is really missing.
+  private record Received(Observation plain, Observation ifForgotten, Set<Labels> inhibitors) {}
+
+  private Received receiveOnLoop(GroupNotification copy) {
     var local = new LocalDiagnosis(pipeline, reach.get(), copy, loop.now());
     // A paging peer also calls the webhook, which proves nothing about its other integrations.
     if (copy.truncated() == 0 && !modes.isStandby()) {
@@ -203,9 +215,22 @@ public final class ShadowMode implements AutoCloseable {
           .forEach(
               each -> sentByAlertmanager.accept(each.key(copy.groupKey(), copy.receiver()), copy));
     }
-    return modes.pause().isPresent()
-        ? CompletableFuture.completedFuture(null)
-        : log.add(Observation.of(true, loop.now(), copy, local.find()));
+    Observation plain = local.observe(Set.of());
+    Map<Labels, Labels> inhibitors =
+        local.forgettableInhibitors(plain.hasCause() && repeatsMistake(plain));
+    return new Received(
+        plain,
+        inhibitors.isEmpty() ? plain : local.observe(inhibitors.keySet()),
+        Set.copyOf(inhibitors.values()));
+  }
+
+  private boolean repeatsMistake(Observation copy) {
+    return log.copiesFor(copy.receiver())
+        .filter(each -> each.groupKey().equals(copy.groupKey()))
+        .max(Comparator.comparing(Observation::at))
+        .filter(last -> Difference.of(last).isPresent() && last.example().equals(copy.example()))
+        .filter(last -> last.firing() == copy.firing() + copy.resolved())
+        .isPresent();
   }
 
   /// Why Alertmanager cannot be followed, if it cannot.

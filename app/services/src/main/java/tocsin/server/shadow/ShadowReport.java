@@ -22,7 +22,7 @@ public record ShadowReport(List<String> warnings, List<Row> rows) {
     LATE,
     /// One sent it, and the other is still within the tolerance.
     PENDING,
-    /// It differs because Tocsin sends what Alertmanager loses to a mute.
+    /// It differs because Tocsin mutes differently on purpose.
     DELIBERATE;
 
     public String label() {

@@ -22,6 +22,7 @@ class GroupComparisonTest {
             byAlertmanager,
             Instant.ofEpochSecond(second),
             new GroupNotification("pager", "{}:{}", firing, List.of(), 0),
+            firing.stream().filter(each -> !each.get("instance").startsWith("mistake")).toList(),
             diagnosis);
     Codec<Observation> codec = ObservationSchema.MAP.values();
     all.add(codec.decode(codec.encode(observation)));
@@ -101,6 +102,60 @@ class GroupComparisonTest {
     sent(false, 1, Difference.CYCLE.text(), "a", "chosen");
     sent(true, 300, "", "a", "b", "c");
     assertThat(results()).containsExactly("deliberate", "deliberate", "missing");
+  }
+
+  @Test
+  void aDifferenceDoesNotExcuseRepeatsThatOnlyAlertmanagerSends() {
+    sent(false, 0, Difference.MUTED_RESOLUTION.text(), "a");
+    sent(true, 10_000, "", "a");
+    sent(true, 24_400, "", "a");
+    assertThat(results()).containsExactly("deliberate", "deliberate", "missing");
+  }
+
+  @Test
+  void aDifferenceDoesNotExcuseRepeatsThatOnlyTocsinSends() {
+    sent(false, 0, Difference.MUTED_RESOLUTION.text(), "a");
+    sent(true, 10_000, "", "a");
+    sent(false, 14_400, "", "a");
+    sent(false, 18_000, "", "a");
+    assertThat(results()).containsExactly("deliberate", "deliberate", "deliberate", "extra");
+  }
+
+  @Test
+  void aCycleDoesNotExcuseTheMissingRepeatsOfOtherAlerts() {
+    sent(true, 0, "", "a");
+    sent(false, 1, Difference.CYCLE.text(), "a", "chosen");
+    sent(true, 14_400, "", "a");
+    sent(true, 28_800, "", "a");
+    assertThat(results()).containsExactly("deliberate", "deliberate", "deliberate", "missing");
+  }
+
+  @Test
+  void aMovedRepeatMayLackAnAlertThatHasBeenMutedSince() {
+    sent(false, 0, Difference.MUTED_RESOLUTION.text(), "a", "muted");
+    sent(true, 10_000, Observation.NOTHING_NEW, "a");
+    sent(true, 20_000, "", "new");
+    assertThat(results()).containsExactly("deliberate", "deliberate", "missing");
+  }
+
+  @Test
+  void aForgottenInhibitorAndTheTimersThatItMovesAreDeliberate() {
+    sent(true, 0, Difference.FORGOTTEN_INHIBITOR.text(), "a", "mistake");
+    sent(false, 1, "", "a");
+    sent(true, 3000, Difference.FORGOTTEN_INHIBITOR.text(), "a", "mistake", "mistake2");
+    sent(false, 14_400, "", "a");
+    sent(true, 17_400, "", "a");
+    assertThat(results()).hasSize(4).containsOnly("deliberate");
+  }
+
+  @Test
+  void aForgottenInhibitorExcusesNeitherAnotherAlertNorItsRepeats() {
+    sent(true, 0, "", "a");
+    sent(false, 1, "", "a");
+    sent(true, 3000, Difference.FORGOTTEN_INHIBITOR.text(), "a", "mistake");
+    sent(true, 17_400, Difference.FORGOTTEN_INHIBITOR.text(), "a", "mistake");
+    sent(true, 20_000, Difference.FORGOTTEN_INHIBITOR.text(), "a", "b", "mistake");
+    assertThat(results()).containsExactly("matching", "deliberate", "missing", "missing");
   }
 
   @Test
