@@ -20,7 +20,10 @@ import tocsin.labels.MatcherParser;
 /// so each is confined to the alerts whose label `scene` has its name.
 final class MutingScene {
   /// Alerts and silences begin and end at these steps.
-  static final int STEPS = 8;
+  static final int STEPS = 11;
+
+  /// The step in which both programs reload. No alert begins or ends in it.
+  static final int RELOAD = 6;
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final MatcherParser MATCHERS =
@@ -45,13 +48,40 @@ final class MutingScene {
   /// From one step to another. One that ends at [#STEPS] or later outlasts the run.
   record Span(Map<String, String> labels, int from, int to) {}
 
-  MutingScene(String name, String yaml, SplittableRandom random) {
+  private MutingScene(String name, String yaml, SplittableRandom random) {
     this.name = name;
     this.random = random;
     file = JSON.valueToTree(new Load(LoadSettings.builder().build()).loadFromString(yaml));
+  }
+
+  /// Gives a file random alerts and silences.
+  static MutingScene of(String name, String yaml, SplittableRandom random) {
+    var scene = new MutingScene(name, yaml, random);
     for (int i = 0; i < 10; i++) {
-      addAlert(i);
+      scene.addAlert(i);
     }
+    return scene;
+  }
+
+  /// A scene without alerts, with one receiver and a group for each `alertname`.
+  static MutingScene empty(String name, String inhibitRules) {
+    String yaml =
+        """
+        route: {receiver: pager, group_by: [alertname]}
+        receivers: [{name: pager, webhook_configs: [{}]}]
+        inhibit_rules: [%s]
+        """;
+    return new MutingScene(name, yaml.formatted(inhibitRules), new SplittableRandom(0));
+  }
+
+  MutingScene withAlert(String alertName, int from, int to) {
+    String number = "n" + alerts.size();
+    alerts.add(new Span(Map.of("scene", name, "alertname", alertName, "number", number), from, to));
+    return this;
+  }
+
+  boolean hasInhibitions() {
+    return !file.path("inhibit_rules").isEmpty();
   }
 
   /// Random routes and inhibitions. The time interval `later` begins during the run.
@@ -73,7 +103,7 @@ final class MutingScene {
                 pick(random, "[]", "[alertname]", "[site]"),
                 Stream.generate(() -> randomRoute(random)).limit(3).distinct().toList(),
                 rules);
-    return new MutingScene("seed" + seed, yaml, random);
+    return of("seed" + seed, yaml, random);
   }
 
   private static String randomRoute(SplittableRandom random) {
@@ -110,8 +140,9 @@ final class MutingScene {
     }
     labels.putAll(Map.of("scene", name, "number", "n" + number));
     labels.values().removeIf(String::isEmpty);
-    int from = random.nextInt(4);
-    alerts.add(new Span(labels, from, from + random.nextInt(1, STEPS)));
+    int from = number < 8 ? random.nextInt(4) : RELOAD + 1;
+    int to = from + random.nextInt(1, STEPS);
+    alerts.add(new Span(labels, from, to == RELOAD ? to + 1 : to));
     if (random.nextInt(4) == 0) {
       String by = pick(random, "number", "alertname", "site");
       int begin = random.nextInt(STEPS - 2);

@@ -1,6 +1,9 @@
 package tocsin.server.migration;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static tocsin.server.migration.MutingScene.RELOAD;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -15,11 +18,19 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,70 +40,215 @@ import tocsin.server.fixture.Endpoint;
 import tocsin.server.fixture.Installation;
 import tocsin.server.migration.MutingScene.Span;
 
-/// Gives the same routes, inhibitions, time intervals, alerts and silences to a real Alertmanager
-/// and to a member in shadow mode. Its report must call each notification matching or deliberate.
+/// Gives the same routes, inhibitions, time intervals, alerts, silences and reload to a real
+/// Alertmanager and to a member in shadow mode. Its report must call each notification matching or
+/// deliberate. One such pair runs with Debian stable's Alertmanager, and one with the current one.
 ///
 /// It runs `tocsin.muting.seeds` random scenes from `tocsin.seed` on, and the files in the folder
 /// `tocsin.muting.routes`. Each step has three instants, a third of it apart, so that no two things
 /// race: a time interval changes, alerts and silences change, and groups are flushed.
-///
-/// It fails beside Alertmanager 0.33.1, which can forget an inhibitor when another one resolves.
 @Tag("peers")
 final class OnlyListedDifferencesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration STEP = Duration.ofSeconds(15);
   private static final Duration THIRD = STEP.dividedBy(3);
 
+  /// A repeat is due at the second flush before the reload, and at the third after it. The interval
+  /// counts from the end of a send, which may thus take half a step.
+  private static final Duration REPEAT = STEP.multipliedBy(3).dividedBy(2);
+
+  private static final Duration RELOADED_REPEAT = REPEAT.plus(STEP);
+
+  /// The scene whose route only the reloaded file has.
+  private static final String ADDED = "added";
+
   @TempDir Path root;
 
-  @Test
-  void everyDifferenceFromAlertmanagerIsDeliberate() throws Throwable {
-    JsonNode report = compare(Long.getLong("tocsin.seed", 0));
+  /// @param start the instant at which the first alerts were posted
+  /// @param rows the report's, oldest first
+  private record Run(String version, Instant start, List<JsonNode> rows) {
+    int step(JsonNode row) {
+      // The report cuts times to seconds, and groups are flushed a third into their step.
+      return (int) Duration.between(start, Instant.parse(row.path("at").asText())).dividedBy(STEP);
+    }
 
-    // These seeds have each kind, so the comparison is not empty.
-    assertThat(report.findValuesAsText("reason").toString())
-        .contains("inhibit each other", "resolves a notified alert", "when a mute ends");
+    /// The rows of a scene's group, as `STEP STATUS RESULT`.
+    List<String> group(String scene, String alertName) {
+      return rows.stream()
+          .filter(row -> row.path("receiver").asText().equals(scene + "/pager"))
+          .filter(row -> row.path("groupKey").asText().contains(alertName))
+          .map(row ->
+              "%d %s %s"
+                  .formatted(
+                      step(row),
+                      row.path("firing").asInt() > 0 ? "firing" : "resolved",
+                      row.path("delaySeconds").asDouble() < -2 * THIRD.toSeconds()
+                          ? "early"
+                          : row.path("result").asText()))
+          .toList();
+    }
+
+    /// What both programs sent in the scenes that are not scripted.
+    Set<String> kindsOfMatches() {
+      var kinds = new HashSet<String>();
+      var lastOfGroup = new HashMap<List<JsonNode>, List<JsonNode>>();
+      for (JsonNode row : rows) {
+        List<JsonNode> alerts = List.of(row.path("firing"), row.path("example"));
+        List<JsonNode> last =
+            lastOfGroup.put(List.of(row.path("receiver"), row.path("groupKey")), alerts);
+        String kind = alerts.equals(last) ? "repeat" : "new alert";
+        if (row.path("resolved").asInt() > 0) {
+          kind = row.path("firing").asInt() > 0 ? "partial resolution" : "resolution";
+        }
+        if (row.path("result").asText().equals("matching")
+            && row.path("receiver").asText().startsWith("seed")) {
+          kinds.add(kind + (step(row) < RELOAD ? " before" : " after"));
+        }
+      }
+      return kinds;
+    }
+  }
+
+  @Test
+  void everyDifferenceFromAlertmanagerIsDeliberate() {
+    compareWithBoth(
+        Long.getLong("tocsin.seed", 0),
+        run -> {
+          // These seeds have each kind, so the comparison is not empty.
+          assertThat(run.rows().stream().map(row -> row.path("reason").asText()).collect(joining()))
+              .contains("inhibit each other", "resolves a notified alert", "when a mute ends");
+          for (String kind : List.of("new alert", "repeat", "partial resolution", "resolution")) {
+            assertThat(run.kindsOfMatches()).contains(kind + " before", kind + " after");
+          }
+        });
   }
 
   @Tag("soak")
   @RepeatedTest(15)
-  void freshSeedsHaveNoOtherDifference() throws Throwable {
-    compare(System.nanoTime() & Integer.MAX_VALUE);
+  void freshSeedsHaveNoOtherDifference() {
+    compareWithBoth(System.nanoTime() & Integer.MAX_VALUE, _ -> {});
   }
 
-  private JsonNode compare(long seed) throws Throwable {
+  /// The two runs mostly wait, so they take place at the same time.
+  private void compareWithBoth(long seed, Consumer<Run> furtherChecks) {
+    var runs = new ArrayList<Future<?>>();
+    try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (String program :
+          List.of(
+              System.getProperty("tocsin.alertmanager", "prometheus-alertmanager"),
+              System.getProperty("tocsin.alertmanager.current", "current-alertmanager"))) {
+        runs.add(
+            threads.submit(() -> {
+              Run run = run(program, seed);
+              check(run, seed);
+              furtherChecks.accept(run);
+              return run;
+            }));
+      }
+    }
+    assertAll(
+        runs.stream()
+            .map(run ->
+                () -> {
+                  if (run.state() == Future.State.FAILED) {
+                    throw run.exceptionNow();
+                  }
+                }));
+  }
+
+  private static void check(Run run, long seed) {
+    var softly = new SoftAssertions();
+    String beside = "beside " + run.version() + " with -Dtocsin.seed=" + seed;
+    softly
+        .assertThat(run.group("steady", "Disk"))
+        .as("repeats, whose interval the reload changes, " + beside)
+        .containsExactly(
+            "1 firing matching",
+            "3 firing matching",
+            "5 firing matching",
+            "8 firing matching",
+            "10 resolved matching");
+    softly
+        .assertThat(run.group(ADDED, "Disk"))
+        .as("a route that the reload adds, " + beside)
+        .containsExactly("7 firing matching", "9 resolved matching");
+    // Later releases may remember every inhibitor again, as 0.25 does.
+    if (run.version().startsWith("0.33.")) {
+      softly
+          .assertThat(run.group("forgotten", "Disk"))
+          .as("a forgotten inhibitor " + beside)
+          .containsExactly("2 firing deliberate", "4 firing deliberate", "5 resolved deliberate");
+    }
+    softly
+        .assertThat(run.rows())
+        .as("the report " + beside)
+        .filteredOn(row -> !row.path("result").asText().matches("matching|deliberate"))
+        .filteredOn(row -> !isOfSameFlush(row))
+        .isEmpty();
+    softly.assertAll();
+  }
+
+  private Run run(String program, long seed) throws Exception {
     List<MutingScene> scenes = scenes(seed);
-    try (var site = new Installation(root)) {
+    Path folder = Files.createTempDirectory(root, "run");
+    try (var site = new Installation(folder)) {
       var shadow = new Endpoint(FreePort.find());
-      Instant later = firstStep().plus(STEP.multipliedBy(6)).truncatedTo(ChronoUnit.MINUTES);
-      configure(scenes, shadow.url() + "/api/tocsin/v1/shadow/webhook", later);
-      Endpoint real = site.alertmanager("alertmanager");
+      Instant later = firstStep().plus(STEP.multipliedBy(RELOAD)).truncatedTo(ChronoUnit.MINUTES);
+      Path file = folder.resolve("alertmanager.yml");
+      List<MutingScene> first = scenes.stream().filter(each -> !each.name.equals(ADDED)).toList();
+      Files.writeString(file, configuration(first, shadow, later, REPEAT));
+      // After a reload, Alertmanager sends again the resolutions that it has not collected yet.
+      Endpoint real = site.alertmanager(program, "alertmanager", "--alerts.gc-interval=1s");
       site.tocsin(shadow, "tocsin", "", "--shadow.alertmanager-url=" + real.url());
 
+      // The member copies silences every five seconds, and needs them by the first flush.
       Instant start = firstStep().plus(THIRD);
-      for (MutingScene scene : scenes) {
-        for (Span silence : scene.silences) {
-          real.send("POST", "/api/v2/silences", silence(silence, start));
-        }
+      for (Span silence : silences(scenes)) {
+        real.send("POST", "/api/v2/silences", silence(silence, start));
       }
       for (int step = 0; step < MutingScene.STEPS; step++) {
-        String alerts = changedAlerts(scenes, step, start);
-        sleepUntil(at(start, step));
-        real.send("POST", "/api/v2/alerts", alerts);
-        shadow.send("POST", "/api/v2/alerts", alerts);
+        if (step == RELOAD) {
+          // Alertmanager flushes every group as it reloads, and counts group_interval from then.
+          Files.writeString(file, configuration(scenes, shadow, later, RELOADED_REPEAT));
+          post(at(start, step).plus(THIRD), "/-/reload", "", real, shadow);
+        } else {
+          post(at(start, step), "/api/v2/alerts", changedAlerts(scenes, step, start), real, shadow);
+        }
       }
       sleepUntil(at(start, MutingScene.STEPS + 1));
 
       JsonNode report = shadow.json("/api/tocsin/v1/shadow?tolerance=4s");
       assertThat(report.path("warnings")).isEmpty();
-      assertThat(report.path("notifications"))
-          .as("the report for -Dtocsin.seed=%d", seed)
-          .filteredOn(row -> !row.path("result").asText().matches("matching|deliberate"))
-          .filteredOn(row -> !isOfSameFlush(row))
-          .isEmpty();
-      assertThat(report.at("/counts/matching").asInt()).isGreaterThan(scenes.size());
-      return report;
+      return new Run(
+          real.json("/api/v2/status").at("/versionInfo/version").asText(),
+          start,
+          report.path("notifications").valueStream().toList().reversed());
     }
+  }
+
+  /// A request that runs into the next instant has changed the scene, so nothing can be compared.
+  private static void post(Instant time, String path, String body, Endpoint... programs)
+      throws Exception {
+    sleepUntil(time);
+    for (Endpoint program : programs) {
+      program.send("POST", path, body);
+    }
+    if (Instant.now().isAfter(time.plus(THIRD))) {
+      throw new TimeoutException(path + " took more than " + THIRD);
+    }
+  }
+
+  /// Alertmanager 0.25 flushes after a reload before it knows its inhibitors. The scenes that have
+  /// any are therefore silenced for that step.
+  private static List<Span> silences(List<MutingScene> scenes) {
+    var silences = new ArrayList<Span>();
+    for (MutingScene scene : scenes) {
+      silences.addAll(scene.silences);
+      if (scene.hasInhibitions()) {
+        silences.add(new Span(Map.of("scene", scene.name), RELOAD, RELOAD + 1));
+      }
+    }
+    return silences;
   }
 
   /// A busy machine can delay a flush beyond the report's tolerance. The next flush is a step away.
@@ -103,6 +259,13 @@ final class OnlyListedDifferencesTest {
 
   private static List<MutingScene> scenes(long seed) throws IOException {
     var scenes = new ArrayList<MutingScene>();
+    scenes.add(MutingScene.empty("steady", "").withAlert("Disk", 1, 10));
+    scenes.add(MutingScene.empty(ADDED, "").withAlert("Disk", 7, 9));
+    scenes.add(
+        MutingScene.empty("forgotten", "{source_matchers: [alertname=Power]}")
+            .withAlert("Power", 0, MutingScene.STEPS)
+            .withAlert("Power", 1, 2)
+            .withAlert("Disk", 0, 5));
     LongStream.range(seed, seed + Integer.getInteger("tocsin.muting.seeds", 20))
         .forEach(each -> scenes.add(MutingScene.random(each)));
     Path beside = Path.of(System.getProperty("tocsin.root"), "../shared/real/routes");
@@ -112,7 +275,7 @@ final class OnlyListedDifferencesTest {
         for (Path file : files.filter(each -> each.toString().endsWith(".yml")).sorted().toList()) {
           String name = file.getFileName().toString();
           var random = new SplittableRandom(seed + name.hashCode());
-          scenes.add(new MutingScene(name, Files.readString(file), random));
+          scenes.add(MutingScene.of(name, Files.readString(file), random));
         }
       }
     }
@@ -120,11 +283,13 @@ final class OnlyListedDifferencesTest {
   }
 
   /// @param later the whole minute at which the time interval of that name begins
-  private void configure(List<MutingScene> scenes, String webhook, Instant later)
+  private static String configuration(
+      List<MutingScene> scenes, Endpoint shadow, Instant later, Duration repeat)
       throws IOException {
     String common =
         """
-        {"route": {"receiver": "nobody", "group_wait": "%ds", "group_interval": "%ds"},
+        {"route": {"receiver": "nobody", "group_wait": "%ds", "group_interval": "%ds",
+                   "repeat_interval": "%ds"},
          "receivers": [{"name": "nobody"}],
          "time_intervals": [{"name": "later", "time_intervals": [
            {"days_of_month": ["%d"], "times": [{"start_time": "%s", "end_time": "24:00"}]},
@@ -133,12 +298,13 @@ final class OnlyListedDifferencesTest {
             .formatted(
                 THIRD.toSeconds(),
                 STEP.toSeconds(),
+                repeat.toSeconds(),
                 LocalDate.ofInstant(later, ZoneOffset.UTC).getDayOfMonth(),
                 LocalTime.ofInstant(later, ZoneOffset.UTC),
                 LocalDate.ofInstant(later, ZoneOffset.UTC).plusDays(1).getDayOfMonth());
     var all = (ObjectNode) JSON.readTree(common);
-    scenes.forEach(scene -> scene.addTo(all, webhook));
-    Files.writeString(root.resolve("alertmanager.yml"), all.toPrettyString());
+    scenes.forEach(scene -> scene.addTo(all, shadow.url() + "/api/tocsin/v1/shadow/webhook"));
+    return all.toPrettyString();
   }
 
   /// The next instant at which a step begins. Minutes begin at such instants too.
