@@ -42,7 +42,7 @@ final class MutingScene {
   /// Each has the labels that it matches.
   final List<Span> silences = new ArrayList<>();
 
-  private final JsonNode file;
+  private final ObjectNode file;
   private final SplittableRandom random;
 
   /// From one step to another. One that ends at [#STEPS] or later outlasts the run.
@@ -64,24 +64,32 @@ final class MutingScene {
   }
 
   /// A scene without alerts, with one receiver and a group for each `alertname`.
-  static MutingScene empty(String name, String inhibitRules) {
+  static MutingScene empty(String name) {
     String yaml =
         """
         route: {receiver: pager, group_by: [alertname]}
         receivers: [{name: pager, webhook_configs: [{}]}]
-        inhibit_rules: [%s]
         """;
-    return new MutingScene(name, yaml.formatted(inhibitRules), new SplittableRandom(0));
+    return new MutingScene(name, yaml, new SplittableRandom(0));
+  }
+
+  MutingScene inhibitedBy(String alertName) {
+    file.withArray("/inhibit_rules")
+        .addObject()
+        .putArray("source_matchers")
+        .add("alertname=" + alertName);
+    return this;
+  }
+
+  MutingScene openLater() {
+    file.withArray("/route/active_time_intervals").add("later");
+    return this;
   }
 
   MutingScene withAlert(String alertName, int from, int to) {
     String number = "n" + alerts.size();
     alerts.add(new Span(Map.of("scene", name, "alertname", alertName, "number", number), from, to));
     return this;
-  }
-
-  boolean hasInhibitions() {
-    return !file.path("inhibit_rules").isEmpty();
   }
 
   /// Random routes and inhibitions. The time interval `later` begins during the run.

@@ -28,6 +28,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -58,6 +59,9 @@ final class OnlyListedDifferencesTest {
   private static final Duration REPEAT = STEP.multipliedBy(3).dividedBy(2);
 
   private static final Duration RELOADED_REPEAT = REPEAT.plus(STEP);
+
+  /// The scene that stays unmuted during the reload. Nothing is due for it in that step.
+  private static final String STEADY = "steady";
 
   /// The scene whose route only the reloaded file has.
   private static final String ADDED = "added";
@@ -160,7 +164,7 @@ final class OnlyListedDifferencesTest {
     var softly = new SoftAssertions();
     String beside = "beside " + run.version() + " with -Dtocsin.seed=" + seed;
     softly
-        .assertThat(run.group("steady", "Disk"))
+        .assertThat(run.group(STEADY, "Disk"))
         .as("repeats, whose interval the reload changes, " + beside)
         .containsExactly(
             "1 firing matching",
@@ -193,16 +197,18 @@ final class OnlyListedDifferencesTest {
     Path folder = Files.createTempDirectory(root, "run");
     try (var site = new Installation(folder)) {
       var shadow = new Endpoint(FreePort.find());
-      Instant later = firstStep().plus(STEP.multipliedBy(RELOAD)).truncatedTo(ChronoUnit.MINUTES);
-      Path file = folder.resolve("alertmanager.yml");
-      List<MutingScene> first = scenes.stream().filter(each -> !each.name.equals(ADDED)).toList();
-      Files.writeString(file, configuration(first, shadow, later, REPEAT));
       // After a reload, Alertmanager sends again the resolutions that it has not collected yet.
       Endpoint real = site.alertmanager(program, "alertmanager", "--alerts.gc-interval=1s");
       site.tocsin(shadow, "tocsin", "", "--shadow.alertmanager-url=" + real.url());
 
-      // The member copies silences every five seconds, and needs them by the first flush.
+      // The scenes are loaded only now, because a busy machine can take long to start the programs.
       Instant start = firstStep().plus(THIRD);
+      Instant later = at(start, 5).truncatedTo(ChronoUnit.MINUTES);
+      Path file = folder.resolve("alertmanager.yml");
+      List<MutingScene> first = scenes.stream().filter(each -> !each.name.equals(ADDED)).toList();
+      Files.writeString(file, configuration(first, shadow, later, REPEAT));
+      real.send("POST", "/-/reload", "");
+      shadow.send("POST", "/-/reload", "");
       for (Span silence : silences(scenes)) {
         real.send("POST", "/api/v2/silences", silence(silence, start));
       }
@@ -238,13 +244,13 @@ final class OnlyListedDifferencesTest {
     }
   }
 
-  /// Alertmanager 0.25 flushes after a reload before it knows its inhibitors. The scenes that have
-  /// any are therefore silenced for that step.
+  /// The step of the reload is silenced. Its flush may come before or after the reload, and
+  /// Alertmanager 0.25 flushes the reloaded groups before it knows their inhibitors.
   private static List<Span> silences(List<MutingScene> scenes) {
     var silences = new ArrayList<Span>();
     for (MutingScene scene : scenes) {
       silences.addAll(scene.silences);
-      if (scene.hasInhibitions()) {
+      if (!scene.name.equals(STEADY)) {
         silences.add(new Span(Map.of("scene", scene.name), RELOAD, RELOAD + 1));
       }
     }
@@ -259,13 +265,18 @@ final class OnlyListedDifferencesTest {
 
   private static List<MutingScene> scenes(long seed) throws IOException {
     var scenes = new ArrayList<MutingScene>();
-    scenes.add(MutingScene.empty("steady", "").withAlert("Disk", 1, 10));
-    scenes.add(MutingScene.empty(ADDED, "").withAlert("Disk", 7, 9));
+    scenes.add(MutingScene.empty(STEADY).withAlert("Disk", 1, 10));
+    scenes.add(MutingScene.empty(ADDED).withAlert("Disk", 7, 9));
     scenes.add(
-        MutingScene.empty("forgotten", "{source_matchers: [alertname=Power]}")
+        MutingScene.empty("forgotten")
+            .inhibitedBy("Power")
             .withAlert("Power", 0, MutingScene.STEPS)
             .withAlert("Power", 1, 2)
             .withAlert("Disk", 0, 5));
+    // One of these fires when the route opens, and has resolved at Alertmanager's next flush.
+    MutingScene opening = MutingScene.empty("opening").openLater();
+    IntStream.rangeClosed(2, 5).forEach(step -> opening.withAlert("Until" + step, 0, step));
+    scenes.add(opening);
     LongStream.range(seed, seed + Integer.getInteger("tocsin.muting.seeds", 20))
         .forEach(each -> scenes.add(MutingScene.random(each)));
     Path beside = Path.of(System.getProperty("tocsin.root"), "../shared/real/routes");
@@ -307,10 +318,12 @@ final class OnlyListedDifferencesTest {
     return all.toPrettyString();
   }
 
-  /// The next instant at which a step begins. Minutes begin at such instants too.
+  /// An instant at which a step begins, a third of a step or more from now. Minutes begin at such
+  /// instants too.
   private static Instant firstStep() {
     long seconds = STEP.toSeconds();
-    return Instant.ofEpochSecond((Instant.now().getEpochSecond() / seconds + 1) * seconds);
+    return Instant.ofEpochSecond(
+        (Instant.now().plus(THIRD).getEpochSecond() / seconds + 1) * seconds);
   }
 
   private static Instant at(Instant start, int step) {

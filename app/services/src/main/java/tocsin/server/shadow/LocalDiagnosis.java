@@ -85,8 +85,8 @@ record LocalDiagnosis(
         .collect(Collectors.toSet());
   }
 
-  /// Whether Tocsin has notified all of these firing alerts and none of the resolved ones, unless
-  /// the digests show that anyway.
+  /// Whether Tocsin's last notification had all of these firing alerts, and awaits none of the
+  /// resolutions. If it had exactly these, the digests show it, and no note is stored.
   private boolean hasNothingNew(GroupNotification shared) {
     Set<Fingerprint> notified =
         pipeline.notifications().lastNotifications(copy.groupKey(), copy.receiver()).stream()
