@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import tocsin.labels.Matcher;
@@ -107,25 +107,37 @@ final class MutingScene {
         receivers: [{name: nobody}, {name: chat, webhook_configs: [{}]}, {name: pager, webhook_configs: [{}]}]
         inhibit_rules: %s
         """
-            .formatted(
-                pick(random, "[]", "[alertname]", "[site]"),
-                Stream.generate(() -> randomRoute(random)).limit(3).distinct().toList(),
-                rules);
+            .formatted(pick(random, "[]", "[alertname]", "[site]"), randomRoutes(random), rules);
     return of("seed" + seed, yaml, random);
   }
 
-  private static String randomRoute(SplittableRandom random) {
-    return "{matchers: [%s], receiver: %s, continue: %s%s}"
-        .formatted(
-            pick(random, "alertname=Maintenance", "severity=critical", "severity=info", "team=a"),
-            pick(random, "nobody", "chat", "pager"),
-            random.nextInt(4) == 0,
-            pick(
-                random,
-                "",
-                "",
-                ", active_time_intervals: [later]",
-                ", mute_time_intervals: [later]"));
+  /// No two routes with equal matchers and receiver are open at once. They would share a group key,
+  /// and a race would decide whether Alertmanager sends each notification once or twice.
+  private static List<String> randomRoutes(SplittableRandom random) {
+    var routes = new ArrayList<String>();
+    var taken = new HashSet<String>();
+    for (int i = 0; i < 3; i++) {
+      String key =
+          "matchers: [%s], receiver: %s"
+              .formatted(
+                  pick(
+                      random,
+                      "alertname=Maintenance",
+                      "severity=critical",
+                      "severity=info",
+                      "team=a"),
+                  pick(random, "nobody", "chat", "pager"));
+      boolean continues = random.nextInt(4) == 0;
+      String times = pick(random, "", "", "active", "mute");
+      List<String> open =
+          times.isEmpty() ? List.of(key + "active", key + "mute") : List.of(key + times);
+      if (Collections.disjoint(taken, open)) {
+        taken.addAll(open);
+        String intervals = times.isEmpty() ? "" : ", " + times + "_time_intervals: [later]";
+        routes.add("{%s, continue: %s%s}".formatted(key, continues, intervals));
+      }
+    }
+    return routes;
   }
 
   private static String pick(SplittableRandom random, String... choices) {
