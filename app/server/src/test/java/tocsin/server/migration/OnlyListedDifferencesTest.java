@@ -2,8 +2,8 @@ package tocsin.server.migration;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assertions.assertAll;
 import static tocsin.server.migration.MutingScene.RELOAD;
+import static tocsin.testkit.Await.eventually;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -18,12 +18,14 @@ import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
@@ -51,12 +53,13 @@ import tocsin.server.migration.MutingScene.Span;
 @Tag("peers")
 final class OnlyListedDifferencesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String WEBHOOK = "/api/tocsin/v1/shadow/webhook";
   private static final Duration STEP = Duration.ofSeconds(15);
   private static final Duration THIRD = STEP.dividedBy(3);
 
   /// A repeat is due at the second flush before the reload, and at the third after it. The interval
-  /// counts from the end of a send, which may thus take half a step.
-  private static final Duration REPEAT = STEP.multipliedBy(3).dividedBy(2);
+  /// counts from the end of a send, which may thus take two thirds of a step.
+  private static final Duration REPEAT = STEP.plus(THIRD);
 
   private static final Duration RELOADED_REPEAT = REPEAT.plus(STEP);
 
@@ -82,14 +85,18 @@ final class OnlyListedDifferencesTest {
           .filter(row -> row.path("receiver").asText().equals(scene + "/pager"))
           .filter(row -> row.path("groupKey").asText().contains(alertName))
           .map(row ->
-              "%d %s %s"
-                  .formatted(
-                      step(row),
-                      row.path("firing").asInt() > 0 ? "firing" : "resolved",
-                      row.path("delaySeconds").asDouble() < -2 * THIRD.toSeconds()
-                          ? "early"
-                          : row.path("result").asText()))
+              step(row)
+                  + (row.path("firing").asInt() > 0 ? " firing " : " resolved ")
+                  + result(row))
           .toList();
+    }
+
+    /// The report accepts any notification that Tocsin sends earlier.
+    private static String result(JsonNode row) {
+      if (row.path("delaySeconds").asDouble() < -2 * THIRD.toSeconds()) {
+        return "early";
+      }
+      return isOfSameFlush(row) ? "matching" : row.path("result").asText();
     }
 
     /// What both programs sent in the scenes that are not scripted.
@@ -114,7 +121,7 @@ final class OnlyListedDifferencesTest {
   }
 
   @Test
-  void everyDifferenceFromAlertmanagerIsDeliberate() {
+  void everyDifferenceFromAlertmanagerIsDeliberate() throws Throwable {
     compareWithBoth(
         Long.getLong("tocsin.seed", 0),
         run -> {
@@ -129,12 +136,12 @@ final class OnlyListedDifferencesTest {
 
   @Tag("soak")
   @RepeatedTest(15)
-  void freshSeedsHaveNoOtherDifference() {
+  void freshSeedsHaveNoOtherDifference() throws Throwable {
     compareWithBoth(System.nanoTime() & Integer.MAX_VALUE, _ -> {});
   }
 
   /// The two runs mostly wait, so they take place at the same time.
-  private void compareWithBoth(long seed, Consumer<Run> furtherChecks) {
+  private void compareWithBoth(long seed, Consumer<Run> furtherChecks) throws Throwable {
     var runs = new ArrayList<Future<?>>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (String program :
@@ -150,17 +157,20 @@ final class OnlyListedDifferencesTest {
             }));
       }
     }
-    assertAll(
+    // A missed deadline comes last, so that it hides no other failure.
+    List<Throwable> failures =
         runs.stream()
-            .map(run ->
-                () -> {
-                  if (run.state() == Future.State.FAILED) {
-                    throw run.exceptionNow();
-                  }
-                }));
+            .filter(run -> run.state() == Future.State.FAILED)
+            .map(Future::exceptionNow)
+            .sorted(Comparator.comparing(TimeoutException.class::isInstance))
+            .toList();
+    if (!failures.isEmpty()) {
+      failures.stream().skip(1).forEach(failures.getFirst()::addSuppressed);
+      throw failures.getFirst();
+    }
   }
 
-  private static void check(Run run, long seed) {
+  private static void check(Run run, long seed) throws TimeoutException {
     var softly = new SoftAssertions();
     String beside = "beside " + run.version() + " with -Dtocsin.seed=" + seed;
     softly
@@ -189,7 +199,16 @@ final class OnlyListedDifferencesTest {
         .filteredOn(row -> !row.path("result").asText().matches("matching|deliberate"))
         .filteredOn(row -> !isOfSameFlush(row))
         .isEmpty();
-    softly.assertAll();
+    try {
+      softly.assertAll();
+    } catch (AssertionError e) {
+      if (run.rows().stream().noneMatch(OnlyListedDifferencesTest::isOfSameFlush)) {
+        throw e;
+      }
+      var slow = new TimeoutException("a flush took so long that it may have met the next changes");
+      slow.initCause(e);
+      throw slow;
+    }
   }
 
   private Run run(String program, long seed) throws Exception {
@@ -197,9 +216,11 @@ final class OnlyListedDifferencesTest {
     Path folder = Files.createTempDirectory(root, "run");
     try (var site = new Installation(folder)) {
       var shadow = new Endpoint(FreePort.find());
+      site.configure(", {url: '" + shadow.url() + WEBHOOK + "'}");
       // After a reload, Alertmanager sends again the resolutions that it has not collected yet.
       Endpoint real = site.alertmanager(program, "alertmanager", "--alerts.gc-interval=1s");
       site.tocsin(shadow, "tocsin", "", "--shadow.alertmanager-url=" + real.url());
+      warmUp(real, shadow);
 
       // The scenes are loaded only now, because a busy machine can take long to start the programs.
       Instant start = firstStep().plus(THIRD);
@@ -228,8 +249,27 @@ final class OnlyListedDifferencesTest {
       return new Run(
           real.json("/api/v2/status").at("/versionInfo/version").asText(),
           start,
-          report.path("notifications").valueStream().toList().reversed());
+          report
+              .path("notifications")
+              .valueStream()
+              .filter(row -> !row.path("groupKey").asText().contains("WarmUp"))
+              .toList()
+              .reversed());
     }
+  }
+
+  /// The first flush of the scenes is the largest. It must not also wait for classes to load.
+  private static void warmUp(Endpoint real, Endpoint shadow) throws IOException {
+    String[] alerts =
+        IntStream.range(0, 10).mapToObj(i -> "WarmUp" + i + "/1").toArray(String[]::new);
+    Callable<Integer> matching =
+        () -> shadow.json("/api/tocsin/v1/shadow?tolerance=5m").at("/counts/matching").asInt();
+    real.fire(alerts);
+    shadow.fire(alerts);
+    eventually(() -> assertThat(matching.call()).isEqualTo(alerts.length));
+    real.resolve(alerts);
+    shadow.resolve(alerts);
+    eventually(() -> assertThat(matching.call()).isEqualTo(2 * alerts.length));
   }
 
   /// A request that runs into the next instant has changed the scene, so nothing can be compared.
@@ -314,7 +354,7 @@ final class OnlyListedDifferencesTest {
                 LocalTime.ofInstant(later, ZoneOffset.UTC),
                 LocalDate.ofInstant(later, ZoneOffset.UTC).plusDays(1).getDayOfMonth());
     var all = (ObjectNode) JSON.readTree(common);
-    scenes.forEach(scene -> scene.addTo(all, shadow.url() + "/api/tocsin/v1/shadow/webhook"));
+    scenes.forEach(scene -> scene.addTo(all, shadow.url() + WEBHOOK));
     return all.toPrettyString();
   }
 
