@@ -205,7 +205,7 @@ final class OnlyListedDifferencesTest {
       if (run.rows().stream().noneMatch(OnlyListedDifferencesTest::isOfSameFlush)) {
         throw e;
       }
-      var slow = new TimeoutException("a flush took so long that it may have met the next changes");
+      var slow = new TimeoutException("a slow flush may be the cause of: " + e.getMessage());
       slow.initCause(e);
       throw slow;
     }
@@ -235,9 +235,10 @@ final class OnlyListedDifferencesTest {
       }
       for (int step = 0; step < MutingScene.STEPS; step++) {
         if (step == RELOAD) {
-          // Alertmanager flushes every group as it reloads, and counts group_interval from then.
           Files.writeString(file, configuration(scenes, shadow, later, RELOADED_REPEAT));
-          post(at(start, step).plus(THIRD), "/-/reload", "", real, shadow);
+          post(at(start, step), "/-/reload", "", shadow);
+          // Alertmanager flushes every group as it reloads, and counts group_interval from then.
+          post(at(start, step).plus(THIRD), "/-/reload", "", real);
         } else {
           post(at(start, step), "/api/v2/alerts", changedAlerts(scenes, step, start), real, shadow);
         }
