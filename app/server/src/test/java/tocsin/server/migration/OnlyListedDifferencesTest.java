@@ -286,7 +286,7 @@ final class OnlyListedDifferencesTest {
   }
 
   /// The step of the reload is silenced. Its flush may come before or after the reload, and
-  /// Alertmanager 0.25 flushes the reloaded groups before it knows their inhibitors.
+  /// Alertmanager 0.25 does not wait for its inhibitors to load before it flushes.
   private static List<Span> silences(List<MutingScene> scenes) {
     var silences = new ArrayList<Span>();
     for (MutingScene scene : scenes) {
