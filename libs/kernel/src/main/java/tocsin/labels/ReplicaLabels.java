@@ -27,17 +27,6 @@ public final class ReplicaLabels {
     return Optional.of(parts.group(1) + "@" + name + parts.group(3));
   }
 
-  /// Whether a stored series has an `instance` from [#onOwnHost].
-  public static boolean isOfStandby(Labels stored) {
-    return !asScraped(stored).equals(stored);
-  }
-
-  /// Whether a selector spells out such an `instance`.
-  public static boolean asksForStandby(List<Matcher> selector) {
-    return selector.stream()
-        .anyMatch(each -> each.name().equals("instance") && each.value().contains("@"));
-  }
-
   /// Undoes [#onOwnHost], so that an alert has the labels that the standby would give it.
   public static Labels asScraped(Labels stored) {
     String instance = stored.get("instance");

@@ -20,11 +20,15 @@ final class Absence {
 
   static VectorNode overTime(Expr.Call call, RangeNode argument, List<String> hidden) {
     Shape shape = Shape.of(labels(call.argument(0)).without(hidden));
+    boolean skipsStandby = WithoutStandby.appliesTo(call);
     return (run, grid) -> {
       RangeNode.Ranges ranges = argument.ranges(run, grid);
       RangeNode.Place place = ranges.place();
       boolean[] present = new boolean[grid.steps()];
       for (int row = 0; row < ranges.shape().size(); row++) {
+        if (skipsStandby && WithoutStandby.isStandby(ranges.shape().labels(row))) {
+          continue;
+        }
         SampleBuffer samples = ranges.read(row);
         run.budget().work(grid.steps());
         int to = 0;

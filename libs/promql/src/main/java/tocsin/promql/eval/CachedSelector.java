@@ -6,7 +6,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import tocsin.labels.Labels;
 import tocsin.labels.Matcher;
-import tocsin.labels.ReplicaLabels;
 import tocsin.promql.source.SeriesSource;
 import tocsin.promql.source.SeriesSource.Selection;
 import tocsin.promql.source.SeriesSource.Series;
@@ -17,7 +16,6 @@ import tocsin.promql.value.SampleBuffer;
 final class CachedSelector implements AutoCloseable {
   private final SeriesSource.Selector selector;
   private final boolean findsResets;
-  private final boolean skipsStandby;
   private @Nullable Selection selection;
   private @Nullable Run last;
   private boolean returns;
@@ -25,10 +23,7 @@ final class CachedSelector implements AutoCloseable {
   private Series[] series = {};
 
   /// @param findsResets whether to recompute counter reset hints
-  /// @param skipsStandby whether to leave out the own hosts of standby replicas
-  CachedSelector(
-      SeriesSource source, List<Matcher> matchers, boolean findsResets, boolean skipsStandby) {
-    this.skipsStandby = skipsStandby;
+  CachedSelector(SeriesSource source, List<Matcher> matchers, boolean findsResets) {
     this.findsResets = findsResets;
     this.selector = source.prepare(matchers);
   }
@@ -49,10 +44,7 @@ final class CachedSelector implements AutoCloseable {
     if (found != selection) {
       run.budget().selected(found.series());
       selection = found;
-      series =
-          found.series().stream()
-              .filter(each -> !skipsStandby || !ReplicaLabels.isOfStandby(each.labels()))
-              .toArray(Series[]::new);
+      series = found.series().toArray(Series[]::new);
       shape = Shape.of(series);
     }
     UnaryOperator<Series> view = run.view();

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import tocsin.labels.ReplicaLabels;
 import tocsin.promql.HiddenLabels;
 import tocsin.promql.ast.Expr;
 import tocsin.promql.ast.Operator;
@@ -18,8 +17,8 @@ import tocsin.promql.window.RangeFunction;
 /// Compiles an expression to nodes. Identical subexpressions share a node.
 ///
 /// Each replica of an HA pair has its own series for a loopback target. Where those would count
-/// twice, or one could make up for the other, selectors leave out the standby's. That is decided
-/// before any filter, so the result is that of the elected replica, whatever the values are.
+/// twice, or one could make up for the other, the standby's are left out. That is decided before
+/// any filter, so the result is that of the elected replica, whatever the values are.
 final class Compiler {
   private final SeriesSource source;
   private final PlanCaches caches;
@@ -81,14 +80,16 @@ final class Compiler {
   }
 
   private CachedSelector cached(Expr.VectorSelector selector) {
-    boolean skips = skipsStandby && !ReplicaLabels.asksForStandby(selector.matchers());
-    var cached = new CachedSelector(source, selector.matchers(), findsResets, skips);
+    var cached = new CachedSelector(source, selector.matchers(), findsResets);
     selections.add(cached);
     return cached;
   }
 
   VectorNode vector(Expr given) {
     Expr expr = Expr.bare(given);
+    if (skipsStandby && WithoutStandby.appliesTo(expr)) {
+      return new WithoutStandby(skippingStandby(false, () -> vector(expr)));
+    }
     String text = SubexpressionCache.key(expr);
     String key = findsResets + " " + skipsStandby + text;
     if (occurrences.getOrDefault(text, 0) < 2) {

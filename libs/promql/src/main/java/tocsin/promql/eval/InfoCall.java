@@ -86,7 +86,7 @@ final class InfoCall implements VectorNode {
     matchers.addAll(data);
     InfoTime time = InfoTime.of(argument, run);
     var selector = new Expr.VectorSelector("", matchers, time.modifiers(), Expr.Extension.NONE, 0);
-    try (var cached = new CachedSelector(compiler.source(), matchers, false, false)) {
+    try (var cached = new CachedSelector(compiler.source(), matchers, false)) {
       Vector samples =
           new InstantSelector(selector, cached, InstantSelector.Takes.VALUE)
               .vector(run, time.shift(grid));
