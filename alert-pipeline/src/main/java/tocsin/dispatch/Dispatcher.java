@@ -284,8 +284,8 @@ public final class Dispatcher implements AlertStore.Listener {
         }
         group = begin(route, labels, alert, origin == Origin.POSTED_HERE);
       }
-      if (open && !before.held().contains(id) && group.isNewButForHolds(alert, hooks.heldEnd())) {
-        flushEarly(group, GroupState.firstFlush(route, alert));
+      if (open && !before.held().contains(id) && group.isNewButForEnded(alert, hooks.heldEnd())) {
+        moveForward(group, GroupState.firstFlush(route, alert));
       }
       if (group.put(tracked)) {
         joined.add(group, alert);
@@ -402,11 +402,15 @@ public final class Dispatcher implements AlertStore.Listener {
     }
   }
 
+  private void flushAfterMute(Group group, Instant at) {
+    group.flushAfterMute(at);
+    moveForward(group, at);
+  }
+
   /// Moves a group's timer forward. Peers adopt the earlier time, and `group_interval` counts from
   /// it.
-  private void flushAfterMute(Group group, Instant at) {
+  private void moveForward(Group group, Instant at) {
     GroupState state = group.state();
-    group.flushAfterMute(at);
     if (at.isBefore(state.nextFlush())) {
       group.state(new GroupState(state.version(), at, state.ended()));
       dependencies.states().put(group.id(), group.state());

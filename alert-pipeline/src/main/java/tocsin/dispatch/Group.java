@@ -86,17 +86,22 @@ final class Group {
     return alerts.select(test);
   }
 
-  /// Whether `joining` would have started a new group, if rules were not holding back the
-  /// resolutions of all its present alerts for late samples.
+  /// Whether `joining` would have started a new group, but for the alerts that had ended by the
+  /// last flush. Those stay while an integration lacks them, or a rule holds back their resolution
+  /// for late samples.
   ///
   /// @param heldEnd gives the real end of an alert whose resolution is held
-  boolean isNewButForHolds(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
-    if (isEmpty() || has(joining.fingerprint()) || heldEnd.apply(joining).isPresent()) {
+  boolean isNewButForEnded(Alert joining, Function<Alert, Optional<Instant>> heldEnd) {
+    Instant lastFlush = state.nextFlush().minus(route.groupInterval());
+    Tracked earlier = alerts.get(joining.fingerprint());
+    if (isEmpty()
+        || joining.isResolved(joining.updatedAt())
+        || (earlier != null && !earlier.alert().isResolved(lastFlush))
+        || heldEnd.apply(joining).isPresent()) {
       return false;
     }
-    Instant lastFlush = state.nextFlush().minus(route.groupInterval());
     return alerts.allMatch(
-        each -> heldEnd.apply(each.alert()).filter(lastFlush::isAfter).isPresent());
+        each -> heldEnd.apply(each.alert()).orElse(each.alert().endsAt()).isBefore(lastFlush));
   }
 
   boolean has(Fingerprint alert) {

@@ -18,6 +18,7 @@ import tocsin.labels.Fingerprint;
 import tocsin.loop.EventLoop;
 import tocsin.metering.Pacing;
 import tocsin.nflog.Basis;
+import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
 import tocsin.notify.delivery.DeliveryContext;
 import tocsin.notify.delivery.DeliveryEvent;
@@ -166,8 +167,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     return deferred.isPresent();
   }
 
-  boolean hasFailed() {
-    return hasFailed;
+  /// Whether a peer's notification has all the new alerts with which this member has failed.
+  boolean isRepairedBy(LogEntry entry) {
+    return hasFailed
+        && entry.at().isAfter(state.retry().since())
+        && (!(plan instanceof Plan.Send send)
+            || entry.firing().containsAll(send.outstanding().unsent()));
   }
 
   boolean recordsOnly() {
@@ -192,6 +197,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     if (closed) {
       return;
     }
+    switch (event) {
+      case DeliveryEvent.Reloaded _, DeliveryEvent.ManualRetry _ -> pending.splitter().reset();
+      case DeliveryEvent.PeerDelivered _ -> pending.splitter().peerDelivered();
+      default -> {}
+    }
     if (!(event instanceof DeliveryEvent.Delivered)) {
       replan();
     }
@@ -208,7 +218,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     owner.stepped(key, event, step, plan);
     queue.setFiring(this, !plan.selection().isAllResolved());
     step.effects().forEach(this::execute);
-    if (hasLeftItsTarget(event)) {
+    if (hasLeftItsTarget(event) || avoidsFailure(event)) {
       lastTarget = Optional.empty();
       destinationRecovered();
     }
@@ -228,6 +238,14 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         && lastTarget.isPresent()
         && (event instanceof DeliveryEvent.Flushed || lastTarget.equals(EDITS))
         && !lastTarget.equals(target());
+  }
+
+  /// Whether a flush has taken away an alert that may be the cause of the backoff.
+  private boolean avoidsFailure(DeliveryEvent event) {
+    return event instanceof DeliveryEvent.Flushed
+        && state.phase() instanceof DeliveryState.BackingOff
+        && !isDeferred()
+        && pending.splitter().avoidsFailure(plan.selection());
   }
 
   /// Decides again what to send. A newer notification of the group comes first. Deferred recipients
@@ -290,8 +308,11 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
       case Effect.PersistPending(var selection) ->
           store.persistPending(key, selection, state.retry());
       case Effect.PersistFailure failure -> {
-        if (failure.dead() && !failure.selection().isAllResolved()) {
-          destination.gaveUp();
+        if (failure.dead()) {
+          pending.splitter().endRound();
+          if (!failure.selection().isAllResolved()) {
+            destination.gaveUp();
+          }
         }
         store.persistFailure(key, failure, state.retry());
       }
@@ -374,7 +395,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
       notification = rendered(send, () -> notification(send));
     } catch (RuntimeException | StackOverflowError | LinkageError e) {
       takePermit().withdraw();
-      post(event(SendExecutor.internalError(key.receiver(), e)));
+      SendResult result = SendExecutor.internalError(key.receiver(), e);
+      pending.answered(send, result, false);
+      post(event(result));
       return;
     }
     store.leases().beginSend(key);
@@ -389,15 +412,20 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     SendContext context =
         retried.isPresent() ? SendContext.FIRST : pending.context(send.selection());
     var onlyRecipients = retried.map(mail -> mail.waiting().recipients()).orElse(List.of());
-    takePermit()
-        .join(
-            new SendExecutor.Part(
-                notification,
-                context,
-                onlyRecipients,
-                target(),
-                () -> integration,
-                result -> answered(notification, retried, result)));
+    SendExecutor.SharedPermit request = takePermit();
+    request.join(
+        new SendExecutor.Part(
+            notification,
+            context,
+            onlyRecipients,
+            target(),
+            () -> integration,
+            result -> {
+              if (retried.isEmpty()) {
+                pending.answered(send, result, request.isDigest());
+              }
+              answered(notification, retried, result);
+            }));
   }
 
   private Notification notification(Plan.Send send) {
@@ -533,6 +561,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
   @Override
   public boolean mayBeDigested() {
     return !isDeferred()
+        && !(plan instanceof Plan.Send send && send.isSubstitute())
         && !integration.closesIncidents()
         && !integration.notifier().hasTemplatedTarget();
   }

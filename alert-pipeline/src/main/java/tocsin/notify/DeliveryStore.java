@@ -1,6 +1,7 @@
 package tocsin.notify;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -69,9 +70,41 @@ record DeliveryStore(
     return outbox.open(key).isPresent() || !snapshot(key).open().isEmpty();
   }
 
-  /// The outbox entry, unless some recipients have its notification already.
+  /// The outbox entry, unless some recipients have its notification already, or the receiver has
+  /// got newer ones without its alerts.
   Optional<OutboxEntry> undelivered(LogKey key) {
-    return deferred.isWaiting(key) ? Optional.empty() : outbox.open(key);
+    return deferred.isWaiting(key)
+        ? Optional.empty()
+        : outbox.open(key).filter(entry -> !isPassedOver(key, entry));
+  }
+
+  private boolean isPassedOver(LogKey key, OutboxEntry entry) {
+    return !entry.firing().isEmpty()
+        && entry.resolved().isEmpty()
+        && entry.firing().stream()
+            .map(alerts)
+            .allMatch(alert -> alert != null && isGivenUp(key, entry, alert, Instant.MIN));
+  }
+
+  /// Whether an alert of a dead letter is left to the operator. It has ended, and either its
+  /// deadline has passed, or the receiver has since accepted a notification without it.
+  ///
+  /// @param deadline what began and ended before this is past its deadline
+  boolean isGivenUp(LogKey key, OutboxEntry entry, Alert alert, Instant deadline) {
+    if (entry.state() != OutboxEntry.State.DEAD || !alert.isResolved(loop.now())) {
+      return false;
+    }
+    return (entry.since().isBefore(deadline) && alert.endsAt().isBefore(deadline))
+        || log.last(key).filter(last -> last.at().isAfter(alert.endsAt())).isPresent();
+  }
+
+  /// Leaves only the alerts that are given up in a dead letter.
+  ///
+  /// @param waiting resolved alerts that a later notification must include
+  void keepDeadLetter(LogKey key, List<Alert> givenUp, List<Alert> waiting) {
+    var copies = new ArrayList<>(givenUp);
+    copies.addAll(waiting);
+    outbox.waits(key, loop.now(), new Outbox.Contents(Selection.ids(givenUp), Set.of(), copies));
   }
 
   /// Ends the retries of a mail. Its muted alerts go to all recipients again once they are unmuted.
@@ -91,7 +124,9 @@ record DeliveryStore(
       Duration repeatInterval) {
     var firing = new HashSet<>(sent.firing());
     firing.addAll(sent.omitted().stillNotified());
-    return log.recordDelivery(key, replaced, firing, sent.resolved(), receiverData, repeatInterval);
+    var resolved = new HashSet<>(sent.resolved());
+    resolved.addAll(sent.omitted().stillResolved());
+    return log.recordDelivery(key, replaced, firing, resolved, receiverData, repeatInterval);
   }
 
   /// Has notified alerts sent again whenever they fire unmuted. They still need a resolution.
@@ -170,6 +205,13 @@ record DeliveryStore(
 
   void persistFailure(LogKey key, Effect.PersistFailure failed, RetryState retry) {
     SendFailure failure = failed.failure();
+    Outbox.Contents contents = contents(key, failed.selection());
+    if (!failed.dead()
+        && failure.kind() == SendFailure.Kind.PERMANENT
+        && outbox.isDead(key, contents)) {
+      // The parts of each flush must not make an alarm flap.
+      return;
+    }
     outbox.failed(
         key,
         new Outbox.Failure(
@@ -178,7 +220,7 @@ record DeliveryStore(
             retry.attempts(),
             failure.reason(),
             failure.text(retry.attempts())),
-        contents(key, failed.selection()));
+        contents);
   }
 
   /// The entry holds copies of resolved alerts, because it can outlive them in the alert store.

@@ -530,10 +530,7 @@ public final class Notifications {
     String writer = store.log().writer(key);
     if (!writer.equals(peers.self())) {
       recorder.deliveredByPeer(key, entry, writer);
-      boolean isRepair =
-          runner(key)
-              .filter(each -> each.hasFailed() && entry.at().isAfter(each.state().retry().since()))
-              .isPresent();
+      boolean isRepair = runner(key).filter(each -> each.isRepairedBy(entry)).isPresent();
       queues.of(key).ifPresent(destination -> destination.peerDelivered(entry.at(), isRepair));
       post(key, new DeliveryEvent.PeerDelivered());
     } else if (!isRecording(key)) {

@@ -27,6 +27,11 @@ public interface Notifier {
     return false;
   }
 
+  /// Whether a notification overwrites the text of the group's previous one.
+  default boolean replacesMessages() {
+    return editsMessages();
+  }
+
   /// Whether the notifier only records notifications, as in shadow mode. Its results then say
   /// nothing about a receiver.
   default boolean recordsOnly() {

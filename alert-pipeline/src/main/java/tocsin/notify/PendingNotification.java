@@ -7,8 +7,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,17 +18,20 @@ import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
 import tocsin.duration.Instants;
 import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
 import tocsin.nflog.LogEntry;
 import tocsin.nflog.LogKey;
+import tocsin.notify.plan.Deduplication;
 import tocsin.notify.plan.Eligibility;
 import tocsin.notify.plan.Plan;
 import tocsin.notify.plan.PlanInput;
 import tocsin.notify.plan.Planner;
 import tocsin.notify.plan.Selection;
 import tocsin.notify.plan.SkipReason;
+import tocsin.notify.plan.Splitter;
 import tocsin.outbox.OutboxEntry;
 import tocsin.receipt.Urgency;
 
@@ -44,8 +49,14 @@ final class PendingNotification {
   private final Map<Fingerprint, Alert> copies = new HashMap<>();
 
   private final Set<Fingerprint> due = new HashSet<>();
+  private final Splitter splitter = new Splitter();
   private PendingFlush lead;
-  private boolean repeatDue;
+
+  /// What the latest plan was compared with.
+  private @Nullable Deduplication sent;
+
+  /// The alerts that the latest plan has left in the outbox: see [DeliveryStore#isGivenUp].
+  private List<Alert> givenUp = List.of();
 
   /// Whether the flushes have had their outcome, so that only deferred recipients are left.
   private boolean answered;
@@ -74,6 +85,7 @@ final class PendingNotification {
             older.isOf(newer.flush().route())
                 && older.role().getClass() == newer.role().getClass());
     flushes.addFirst(newer);
+    splitter.flushed();
     answered = false;
     return superseded;
   }
@@ -140,6 +152,9 @@ final class PendingNotification {
     Basis log = store.snapshot(key);
     Set<Fingerprint> open = log.open();
     Optional<OutboxEntry> entry = store.outbox().of(key);
+    entry
+        .filter(found -> found.state() == OutboxEntry.State.DROPPED)
+        .ifPresent(dropped -> due.removeIf(id -> isHeldAsEnded(dropped, id, now)));
     // An alert in doubt is sent again as firing, unless its resolution is already under way.
     Set<Fingerprint> resolving =
         entry.filter(OutboxEntry::isOpen).map(OutboxEntry::resolved).orElse(Set.of());
@@ -160,35 +175,95 @@ final class PendingNotification {
     lead = (active.isEmpty() ? flushes : active).getFirst();
     Instant repeatBefore =
         log.last().map(last -> repeatBefore(active, last.at())).orElse(Instant.MIN);
-    repeatDue = log.last().filter(last -> last.at().isBefore(repeatBefore)).isPresent();
-    var input =
+    sent =
+        new Deduplication(
+            log.last(),
+            open,
+            integration.sendResolved(),
+            repeatBefore,
+            store.escalations().acks()::ofAll);
+    return plan(
         new PlanInput(
             flushedAlerts(),
             due,
             this::latest,
             filter::eligibility,
-            log.last(),
-            open,
-            integration.sendResolved(),
+            sent,
             integration.closesIncidents(),
-            repeatBefore,
-            now);
-    Plan plan =
-        Planner.plan(
-            input,
-            integration.effectiveMuteAction(),
-            selection ->
-                entry
-                    .filter(found ->
-                        found.silences(
-                            selection.firing(), selection.resolved(), repeatInterval(), now))
-                    .map(OutboxEntry::lastAt),
-            store.escalations().acks()::ofAll);
+            now),
+        integration,
+        entry);
+  }
 
+  private Plan plan(PlanInput input, Integration integration, Optional<OutboxEntry> entry) {
+    Function<PlanInput, Plan> planner =
+        each ->
+            Planner.plan(
+                each,
+                integration.effectiveMuteAction(),
+                selection ->
+                    entry
+                        .filter(found -> isDropped(found, selection, each.log()))
+                        .map(OutboxEntry::lastAt));
+    Plan plan = planner.apply(input);
+    Selection all = plan.selection();
+    givenUp = entry.map(found -> givenUp(found, all.late())).orElse(List.of());
+    PlanInput rest = input;
+    if (!givenUp.isEmpty()) {
+      rest = input.without(Selection.ids(givenUp));
+      plan = planner.apply(rest);
+    }
+    if (plan instanceof Plan.Send whole) {
+      plan =
+          splitter
+              .next(whole, rest, planner, integration.notifier().replacesMessages())
+              .leaving(splitter.outstanding(all, input.log()));
+    }
     due.clear();
-    due.addAll(plan.selection().unsent());
-    addLate(plan.selection().late());
+    due.addAll(all.unsent());
+    addLate(all.late());
     return plan;
+  }
+
+  /// The late alerts of a dead letter that only a manual retry sends.
+  private List<Alert> givenUp(OutboxEntry entry, List<Alert> late) {
+    Instant deadline =
+        store.loop().now().minus(targets.rules().outbox().of(key.receiver()).deadline());
+    return late.stream()
+        .filter(alert -> entry.firing().contains(alert.fingerprint()))
+        .filter(alert -> store.isGivenUp(key, entry, alert, deadline))
+        .toList();
+  }
+
+  /// Whether a drop covers all that a notification is sent for. It lasts for one repeat interval.
+  private boolean isDropped(OutboxEntry entry, Selection selection, Deduplication log) {
+    return entry.state() == OutboxEntry.State.DROPPED
+        && selection.at().isBefore(entry.lastAt().plus(repeatInterval()))
+        && entry.holds(log.due(selection), selection.at());
+  }
+
+  private boolean isHeldAsEnded(OutboxEntry entry, Fingerprint id, Instant now) {
+    Alert alert = latest(id);
+    return alert != null
+        && alert.isResolved(now)
+        && entry.firing().contains(id)
+        && !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED);
+  }
+
+  Splitter splitter() {
+    return splitter;
+  }
+
+  /// Lets the result of a request decide what the next one has.
+  void answered(Plan.Send request, SendResult result, boolean wasDigest) {
+    switch (result) {
+      case SendResult.Delivered _ -> splitter.delivered(request);
+      case SendResult.Retryable later when later.mayConcernContent() -> splitter.failed(request);
+      case SendResult.Retryable _ -> {}
+      case SendResult.Refused refused when !refused.mayConcernContent() -> splitter.reset();
+      case SendResult.Refused _ when wasDigest -> splitter.digestRefused();
+      case SendResult.Refused _ -> splitter.refused(request, Objects.requireNonNull(sent));
+    }
   }
 
   /// Records the ends that this flush saw and that no notification will record.
@@ -221,15 +296,18 @@ final class PendingNotification {
     boolean waits =
         !integration.closesIncidents()
             && last instanceof Plan.Skip(var _, SkipReason.IncidentStillFiring _);
-    store.clearEntry(
-        key,
-        id -> latest(id) != null,
-        waits ? store.awaitedResolutions(key, last.selection()) : List.of());
+    List<Alert> waiting = waits ? store.awaitedResolutions(key, last.selection()) : List.of();
+    if (givenUp.isEmpty()) {
+      store.clearEntry(key, id -> latest(id) != null, waiting);
+    } else {
+      store.keepDeadLetter(key, givenUp, waiting);
+    }
   }
 
   /// The resolved alerts of the latest plan, if it has nothing else that is new or due.
   Stream<Alert> onlyResolved(Plan plan) {
     Selection selection = plan.selection();
+    boolean repeatDue = sent != null && sent.isRepeatDue();
     return selection.firing().isEmpty() || (selection.unsent().isEmpty() && !repeatDue)
         ? selection.alerts().stream().filter(alert -> alert.isResolved(selection.at()))
         : Stream.empty();
@@ -278,15 +356,17 @@ final class PendingNotification {
 
   SendContext context(Selection selection) {
     Optional<LogEntry> last = store.log().last(key);
+    Set<Fingerprint> withheld = selection.omitted().withheld();
     int firingElsewhere = 0;
     for (Fingerprint id : last.map(LogEntry::awaited).orElse(Set.of())) {
-      Alert alert = selection.firing().contains(id) ? null : latest(id);
+      Alert alert = selection.firing().contains(id) || withheld.contains(id) ? null : latest(id);
       firingElsewhere += alert != null && !alert.isResolved(selection.at()) ? 1 : 0;
     }
     return new SendContext(
         urgency(selection),
         flushes.stream().anyMatch(each -> isStep(each, selection, last)),
-        firingElsewhere);
+        firingElsewhere,
+        withheld.size());
   }
 
   private boolean isStep(PendingFlush flush, Selection selection, Optional<LogEntry> last) {

@@ -12,9 +12,12 @@ import tocsin.receipt.Urgency;
 /// @param isStep whether an escalation step asks for it
 /// @param firingElsewhere how many notified alerts of the group still fire, but are muted or have
 ///   another route
-public record SendContext(Map<Fingerprint, Urgency> urgency, boolean isStep, int firingElsewhere) {
+/// @param withheld how many firing alerts it lacks, because the receiver has refused the whole
+///   group
+public record SendContext(
+    Map<Fingerprint, Urgency> urgency, boolean isStep, int firingElsewhere, int withheld) {
   /// For a recipient to whom every alert is new.
-  public static final SendContext FIRST = new SendContext(Map.of(), false, 0);
+  public static final SendContext FIRST = new SendContext(Map.of(), false, 0, 0);
 
   /// That of one request for several notifications.
   public static SendContext of(List<SendContext> parts) {
@@ -25,7 +28,8 @@ public record SendContext(Map<Fingerprint, Urgency> urgency, boolean isStep, int
     return new SendContext(
         urgency,
         parts.stream().anyMatch(SendContext::isStep),
-        parts.stream().mapToInt(SendContext::firingElsewhere).sum());
+        parts.stream().mapToInt(SendContext::firingElsewhere).sum(),
+        parts.stream().mapToInt(SendContext::withheld).sum());
   }
 
   /// Whether it has a new alert or a step, and so must not wait for an edit.

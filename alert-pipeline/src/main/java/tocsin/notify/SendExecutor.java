@@ -69,6 +69,11 @@ record SendExecutor(
       decided();
     }
 
+    /// Whether several deliveries have joined.
+    boolean isDigest() {
+      return parts.size() > 1;
+    }
+
     void withdraw() {
       decided();
     }

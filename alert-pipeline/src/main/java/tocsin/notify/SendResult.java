@@ -75,6 +75,11 @@ public sealed interface SendResult {
       this(pause, reason, cause, false);
     }
 
+    /// Whether the receiver has seen the request, and may have failed because of its alerts.
+    boolean mayConcernContent() {
+      return inDoubt || reason == FailureReason.SERVER_ERROR;
+    }
+
     /// A copy with another cause.
     public Retryable saying(String other) {
       return new Retryable(pause, reason, other, inDoubt);
@@ -82,7 +87,12 @@ public sealed interface SendResult {
   }
 
   /// Trying again cannot help: bad credentials, malformed request, unknown channel.
-  record Refused(FailureReason reason, String cause) implements SendResult {}
+  record Refused(FailureReason reason, String cause) implements SendResult {
+    /// Whether the receiver may accept other alerts. Providers use one status for many causes.
+    boolean mayConcernContent() {
+      return reason != FailureReason.AUTH_ERROR;
+    }
+  }
 
   /// The `reason` label of `alertmanager_notifications_failed_total`.
   enum FailureReason {
@@ -96,8 +106,10 @@ public sealed interface SendResult {
     CONTEXT_CANCELED("contextCanceled"),
     /// The deadline passed.
     CONTEXT_DEADLINE_EXCEEDED("contextDeadlineExceeded"),
-    /// HTTP 401 or 403.
+    /// HTTP 401, or another refused login.
     AUTH_ERROR("authError"),
+    /// HTTP 403, which is also how a firewall refuses a text.
+    FORBIDDEN("authError"),
     /// HTTP 429.
     RATE_LIMITED("rateLimited"),
     /// A template failed.

@@ -78,7 +78,7 @@ public final class Outbox {
   /// Stores a waiting notification, or updates the alerts of its entry.
   public void waits(LogKey key, Instant since, Contents contents) {
     OutboxEntry before = open(key).orElse(null);
-    if (before == null) {
+    if (before == null || isNewOutage(before, contents)) {
       write(key, new Failure(State.PENDING, since, 0, "", "queued"), contents);
     } else if (!before.has(contents.firing(), contents.resolved(), contents.ends())) {
       State state = before.state() == State.DEAD ? State.DEAD : State.PENDING;
@@ -87,6 +87,21 @@ public final class Outbox {
           new Failure(state, before.since(), before.attempts(), before.reason(), before.cause()),
           contents);
     }
+  }
+
+  /// An alert that has had no attempt must not inherit the failure of alerts that have ended.
+  private static boolean isNewOutage(OutboxEntry before, Contents contents) {
+    return before.state() == State.DEAD
+        && before.isAllResolved()
+        && !before.firing().containsAll(contents.firing());
+  }
+
+  /// Whether a key has a dead letter with these alerts.
+  public boolean isDead(LogKey key, Contents contents) {
+    return of(key)
+        .filter(entry -> entry.state() == State.DEAD)
+        .filter(entry -> entry.has(contents.firing(), contents.resolved(), contents.ends()))
+        .isPresent();
   }
 
   /// Records a failed attempt.

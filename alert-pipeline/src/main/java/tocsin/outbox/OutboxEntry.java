@@ -1,12 +1,14 @@
 package tocsin.outbox;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import tocsin.alert.Alert;
+import tocsin.incident.continuity.Continuity;
+import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 
 /// An outbox entry: the undelivered notification of one group to one integration. A newer state of
@@ -31,7 +33,6 @@ public record OutboxEntry(
     String cause,
     List<Alert> ends) {
   private static final int MAX_CAUSE_LENGTH = 1000;
-  private static final int MAX_NAMED = 10_000;
   private static final int MAX_COPY_BYTES = 128 << 10;
 
   /// Applies the size limits.
@@ -39,8 +40,8 @@ public record OutboxEntry(
     if (cause.length() > MAX_CAUSE_LENGTH) {
       cause = cause.substring(0, MAX_CAUSE_LENGTH) + "…";
     }
-    firing = firing.size() > MAX_NAMED ? Set.of() : Set.copyOf(firing);
-    resolved = resolved.size() > MAX_NAMED ? Set.of() : Set.copyOf(resolved);
+    firing = Set.copyOf(firing);
+    resolved = Set.copyOf(resolved);
     ends = fitting(ends);
   }
 
@@ -76,13 +77,19 @@ public record OutboxEntry(
     };
   }
 
-  /// Whether a drop covers these alerts. A drop lasts for one repeat interval.
-  public boolean silences(
-      Set<Fingerprint> fires, Set<Fingerprint> ended, Duration repeat, Instant now) {
-    return state == State.DROPPED
-        && now.isBefore(lastAt.plus(repeat))
-        && firing.containsAll(fires)
-        && resolved.containsAll(ended);
+  /// Whether the entry has these alerts in their state at `now`, and not an earlier occurrence of
+  /// one of them.
+  public boolean holds(List<Alert> alerts, Instant now) {
+    var endedAt = new HashMap<Fingerprint, Instant>();
+    ends.forEach(copy -> endedAt.put(copy.fingerprint(), copy.endsAt()));
+    for (Alert alert : alerts) {
+      Fingerprint id = alert.fingerprint();
+      if (!(alert.isResolved(now) ? resolved : firing).contains(id)
+          || Continuity.isNew(alert, endedAt.getOrDefault(id, lastAt), Evidence.END_FLUSHED)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /// Whether every alert of the entry had resolved when it was written.

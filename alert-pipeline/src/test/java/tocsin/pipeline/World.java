@@ -70,6 +70,7 @@ final class World {
   Duration peerStep = Duration.ofSeconds(2);
   int integrations = 1;
   boolean closesIncidents;
+  boolean replacesMessages;
   boolean sendResolved = true;
   MuteAction muteAction = MuteAction.SEND_RESOLVED_WHEN_MUTED;
   int settings;
@@ -385,6 +386,11 @@ final class World {
     public SendResult send(SendRequest request) {
       requests.add(request.notification());
       return receive(request);
+    }
+
+    @Override
+    public boolean replacesMessages() {
+      return replacesMessages;
     }
 
     @Override

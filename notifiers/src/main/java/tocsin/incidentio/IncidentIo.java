@@ -54,7 +54,7 @@ record IncidentIo(
     return Preview.of(
         "Payload, without metadata",
         new String(
-            new WebhookBody(request.notification(), maxAlerts, externalUrl).bytes("1"),
+            new WebhookBody(request.notification(), maxAlerts, 0, externalUrl).bytes("1"),
             StandardCharsets.UTF_8));
   }
 
@@ -62,14 +62,14 @@ record IncidentIo(
   public SendResult send(SendRequest request, Renderer render)
       throws IOException, InterruptedException {
     Notification notification = request.notification();
-    var whole = new WebhookBody(notification, maxAlerts, externalUrl);
+    var whole = new WebhookBody(notification, maxAlerts, request.context().withheld(), externalUrl);
     Map<String, String> values = metadata(render.forPayload(whole));
     byte[] body = whole.bytes("1", values);
     boolean tooLarge = body.length > MAX_BYTES;
     if (tooLarge) {
       render.report(Cause.TRUNCATED, "the event exceeds 512 KiB");
       values.replaceAll((_, value) -> Cut.toBytes(value, MAX_ANNOTATION_BYTES));
-      body = shortened(notification, values);
+      body = shortened(request, values);
     }
     HttpResponse response = sender.send(Request.json(Urls.of(url), body, timeout));
     SendResult result = SendResults.judge(response, details(response), "");
@@ -83,7 +83,8 @@ record IncidentIo(
   }
 
   /// Shortens long annotations, then halves the number of alerts until the event fits.
-  private byte[] shortened(Notification notification, Map<String, String> values) {
+  private byte[] shortened(SendRequest request, Map<String, String> values) {
+    Notification notification = request.notification();
     Notification ordered =
         notification.with(
             byImportance(notification).map(IncidentIo::withShortAnnotations).toList());
@@ -91,7 +92,9 @@ record IncidentIo(
         maxAlerts > 0 ? Math.min(maxAlerts, ordered.alerts().size()) : ordered.alerts().size();
     byte[] body;
     do {
-      body = new WebhookBody(ordered, count, externalUrl).bytes("1", values);
+      body =
+          new WebhookBody(ordered, count, request.context().withheld(), externalUrl)
+              .bytes("1", values);
       count /= 2;
     } while (body.length > MAX_BYTES && count > 0);
     return body;

@@ -31,6 +31,11 @@ public interface Provider {
     return false;
   }
 
+  /// Whether a notification overwrites the text of the group's previous one.
+  default boolean replacesMessages() {
+    return editsMessages();
+  }
+
   /// The user's own server that it sends through, unless a secret already names that.
   default Optional<String> server() {
     return Optional.empty();

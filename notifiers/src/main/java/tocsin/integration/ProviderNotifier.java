@@ -69,6 +69,11 @@ public final class ProviderNotifier implements Notifier {
     return provider.editsMessages();
   }
 
+  @Override
+  public boolean replacesMessages() {
+    return provider.replacesMessages();
+  }
+
   /// A renderer for a message that is not sent, so that its degradations are not recorded.
   ///
   /// @param problems gets them, without secrets

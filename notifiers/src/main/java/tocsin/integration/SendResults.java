@@ -41,7 +41,8 @@ public final class SendResults {
     String text = before + "unexpected status code " + status + (more.isEmpty() ? "" : ": " + more);
     return switch (status) {
       case 429 -> new Retryable(pause(response), FailureReason.RATE_LIMITED, text);
-      case 401, 403 -> new Refused(FailureReason.AUTH_ERROR, text);
+      case 401 -> new Refused(FailureReason.AUTH_ERROR, text);
+      case 403 -> new Refused(FailureReason.FORBIDDEN, text);
       case 408, 425 -> new Retryable(pause(response), FailureReason.CLIENT_ERROR, text);
       default -> {
         if (status / 100 == 5) {

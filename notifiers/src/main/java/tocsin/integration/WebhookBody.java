@@ -21,12 +21,15 @@ public final class WebhookBody {
   private final Notification notification;
   private final List<Alert> alerts;
   private final int truncated;
+  private final int withheld;
   private final String externalUrl;
 
   /// Creates the payload for a notification.
   ///
   /// @param maxAlerts the maximum number of alerts; 0 for all
-  public WebhookBody(Notification notification, long maxAlerts, String externalUrl) {
+  /// @param withheld how many firing alerts the notification lacks already
+  public WebhookBody(Notification notification, long maxAlerts, int withheld, String externalUrl) {
+    this.withheld = withheld;
     this.notification = notification;
     this.externalUrl = externalUrl;
     int all = notification.alerts().size();
@@ -58,7 +61,7 @@ public final class WebhookBody {
   public byte[] bytes(String version, Map<String, String> metadata) {
     Map<String, Object> payload =
         TemplateWording.facts(told(), notification.routeLabels(), externalUrl)
-            .payload(notification.groupKey(), truncated);
+            .payload(notification.groupKey(), truncated());
     payload.put("version", version);
     if (!metadata.isEmpty()) {
       payload.put("metadata", metadata);
@@ -75,7 +78,7 @@ public final class WebhookBody {
   }
 
   int truncated() {
-    return truncated;
+    return truncated + withheld;
   }
 
   private static void write(JsonGenerator json, Object value) throws IOException {

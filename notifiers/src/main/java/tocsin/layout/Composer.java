@@ -104,16 +104,15 @@ final class Composer {
         .flatMap(Optional::stream)
         .forEach(
             text -> blocks.add(new Block(Block.Style.TEXT, Lines.one(text, extent.maxText()))));
-    int elsewhere = context.firingElsewhere();
-    if (elsewhere > 0) {
-      blocks.add(
-          new Block(
-              Block.Style.TEXT,
-              "Still firing, but muted or routed elsewhere: "
-                  + elsewhere
-                  + (elsewhere == 1 ? " alert" : " alerts")));
-    }
+    count("Still firing, but muted or routed elsewhere", context.firingElsewhere())
+        .ifPresent(blocks::add);
+    count("Also firing, but refused or sent separately", context.withheld()).ifPresent(blocks::add);
     return message(blocks, extent);
+  }
+
+  private static Optional<Block> count(String what, int alerts) {
+    String text = what + ": " + alerts + (alerts == 1 ? " alert" : " alerts");
+    return alerts == 0 ? Optional.empty() : Optional.of(new Block(Block.Style.TEXT, text));
   }
 
   private Message message(List<Block> blocks, Extent extent) {

@@ -45,7 +45,7 @@ record Webhook(
         payload.isPresent()
             ? "A payload of your own is not shown, because it can contain a credential."
             : new String(
-                new WebhookBody(request.notification(), maxAlerts, externalUrl).bytes("4"),
+                new WebhookBody(request.notification(), maxAlerts, 0, externalUrl).bytes("4"),
                 StandardCharsets.UTF_8));
   }
 
@@ -61,7 +61,7 @@ record Webhook(
     if (target.isBlank()) {
       throw new UnsendableException("webhook URL is empty after templating");
     }
-    var body = new WebhookBody(notification, maxAlerts, externalUrl);
+    var body = new WebhookBody(notification, maxAlerts, request.context().withheld(), externalUrl);
     var headers = new HashMap<>(request.traceHeaders());
     headers.put("Content-Type", "application/json");
     headers.put("Idempotency-Key", notification.idempotencyKey());

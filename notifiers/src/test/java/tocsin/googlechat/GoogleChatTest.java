@@ -48,7 +48,7 @@ final class GoogleChatTest {
     var request =
         new SendRequest(
             keyed("later", Map.of("threadKey", "first"), alert),
-            new SendContext(Map.of(alert.fingerprint(), urgency), isStep, 0),
+            new SendContext(Map.of(alert.fingerprint(), urgency), isStep, 0, 0),
             List.of(),
             Map.of());
     try (var sink = new Sink(Sink.json(200, "{}"))) {

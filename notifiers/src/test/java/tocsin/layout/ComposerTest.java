@@ -115,7 +115,7 @@ final class ComposerTest {
     Alert old = crashing("old");
     Message message =
         compose(
-            new SendContext(Map.of(old.fingerprint(), Urgency.ACKNOWLEDGED), false, 2),
+            new SendContext(Map.of(old.fingerprint(), Urgency.ACKNOWLEDGED), false, 2, 0),
             notification(crashing("gone").endingAt(NOW.minusSeconds(150)), old, crashing("fresh")));
     assertThat(message.plainText())
         .containsSubsequence(
@@ -223,7 +223,7 @@ final class ComposerTest {
     Alert outage = firing("alertname=DatabaseDown severity=critical pod=db-0");
     Message message =
         compose(
-            new SendContext(Map.of(outage.fingerprint(), Urgency.ACKNOWLEDGED), false, 0),
+            new SendContext(Map.of(outage.fingerprint(), Urgency.ACKNOWLEDGED), false, 0, 0),
             notification(firing("alertname=Throttled severity=info pod=report"), outage));
     assertThat(message.headline()).isEqualTo("[CRITICAL] DatabaseDown on db-0, new: Throttled");
     assertThat(message.tone()).isEqualTo(Message.Tone.CRITICAL);

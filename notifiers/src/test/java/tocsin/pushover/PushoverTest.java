@@ -172,7 +172,7 @@ final class PushoverTest {
               Fixtures.withTemplates(),
               "{api_url: '%s', user_key: u, token: t, %s}"
                   .formatted(sink.url(), configured == null ? "" : "priority: " + configured));
-      var context = new SendContext(Map.of(alert.fingerprint(), urgency), false, 0);
+      var context = new SendContext(Map.of(alert.fingerprint(), urgency), false, 0, 0);
       var about = Fixtures.notification(alert, Fixtures.resolved("b"));
       notifier.send(new SendRequest(about, context, List.of(), Map.of()));
       assertThat(sink.request().target()).contains("&priority=" + priority + "&");

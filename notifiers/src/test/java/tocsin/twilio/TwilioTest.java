@@ -208,6 +208,7 @@ final class TwilioTest {
                     alerts[1].fingerprint(),
                     Urgency.UNANSWERED),
                 false,
+                0,
                 0),
             List.of(),
             Map.of());

@@ -153,7 +153,7 @@ public final class DeliveryMachine {
       case PERSIST -> {
         boolean coveredByLease = phase instanceof Sending sending && !sending.superseded();
         if (!coveredByLease && context.plan() instanceof Plan.Send plan) {
-          effects.add(new Effect.PersistPending(plan.selection()));
+          effects.add(new Effect.PersistPending(plan.outstanding()));
         }
       }
       case FALLBACK -> {
@@ -209,8 +209,8 @@ public final class DeliveryMachine {
     }
   }
 
-  /// Handles a failed attempt: it backs off, tries a newer flush at once, or gives up. The lease is
-  /// released between attempts, because a peer may be able to reach the receiver.
+  /// Handles a failed attempt: it backs off, tries a substitute or a newer flush at once, or gives
+  /// up. The lease is released between attempts, because a peer may be able to reach the receiver.
   private void onFailure(SendFailure failure) {
     if (!(phase instanceof Sending(var sent, boolean superseded))) {
       return;
@@ -223,9 +223,13 @@ public final class DeliveryMachine {
     if (plan.isEmpty()) {
       return;
     }
-    Selection pending = plan.get().selection();
+    Selection pending = plan.get().outstanding();
     Duration left = untilDeadline();
-    if (failure.kind() != SendFailure.Kind.PERMANENT && left.isPositive()) {
+    boolean isRefusal = failure.kind() == SendFailure.Kind.PERMANENT;
+    if (plan.get().isSubstitute() && (isRefusal || !sent.isSubstitute())) {
+      effects.add(new Effect.PersistFailure(pending, failure, false));
+      advance();
+    } else if (!isRefusal && left.isPositive()) {
       effects.add(new Effect.PersistFailure(pending, failure, false));
       Duration pause =
           Collections.max(List.of(retry.backoff(0.5 + context.jitter()), failure.retryAfter()));
@@ -254,16 +258,21 @@ public final class DeliveryMachine {
       return;
     }
     boolean unfinished =
-        !sent.selection().late().isEmpty() || context.hasMoreThan(sent.selection());
+        sent.isSubstitute()
+            || !sent.selection().late().isEmpty()
+            || context.hasMoreThan(sent.selection());
     if (!unfinished && !superseded) {
       finish();
       return;
     }
     Optional<Plan.Send> next = proceedOrFinish();
     if (next.isPresent()) {
-      restart();
-      effects.add(new Effect.ClearEntry());
-      effects.add(new Effect.PersistPending(next.get().selection()));
+      // What a substitute has left out keeps its deadline and the timer of its fallback.
+      if (!sent.isSubstitute()) {
+        restart();
+        effects.add(new Effect.ClearEntry());
+      }
+      effects.add(new Effect.PersistPending(next.get().outstanding()));
       advance();
     }
   }
@@ -296,7 +305,7 @@ public final class DeliveryMachine {
     Optional<PeerWait> wait = peers.get();
     if (context.isShuttingDown()) {
       phase = new Stopped();
-      effects.add(new Effect.PersistPending(plan.selection()));
+      effects.add(new Effect.PersistPending(plan.outstanding()));
     } else if (wait.isPresent()) {
       phase = new WaitingForPeers(wait.get());
       effects.add(new Effect.StartTimer(Timer.WAIT, Duration.between(now, wait.get().until())));
@@ -333,19 +342,18 @@ public final class DeliveryMachine {
   /// Gives up a notification of only resolved alerts if too many wait, or if its deadline has
   /// passed. Firing alerts need no such limit, because their number is limited already.
   private void enforceBacklogLimits(Plan.Send plan) {
-    if (!plan.selection().isAllResolved()) {
+    Selection pending = plan.outstanding();
+    if (!pending.isAllResolved()) {
       return;
     }
     if (context.isBacklogFull()) {
       deadLetter(
-          plan.selection(),
+          pending,
           SendFailure.evicted("too many resolved groups are waiting for this destination"),
           Duration.ZERO);
     } else if (!untilDeadline().isPositive()) {
       deadLetter(
-          plan.selection(),
-          SendFailure.evicted("still queued at the delivery deadline"),
-          Duration.ZERO);
+          pending, SendFailure.evicted("still queued at the delivery deadline"), Duration.ZERO);
     }
   }
 

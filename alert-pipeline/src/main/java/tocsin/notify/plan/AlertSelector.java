@@ -21,10 +21,11 @@ import tocsin.replica.Replication;
 /// The planner's first stage: refreshes the flushed alerts, adds those left over from earlier
 /// flushes, and applies muting.
 final class AlertSelector {
-  /// Late alerts per group and integration. An outbox entry can name no more.
+  /// Late alerts per group and integration. A delivery keeps a copy of each.
   static final int MAX_LATE = 10_000;
 
   private final PlanInput input;
+  private final Deduplication log;
   private final MuteAction muteAction;
   private final boolean resolvesWhenMuted;
   private final Instant now;
@@ -47,11 +48,12 @@ final class AlertSelector {
 
   private AlertSelector(PlanInput input, MuteAction muteAction) {
     this.input = input;
+    this.log = input.log();
     this.muteAction = muteAction;
     this.resolvesWhenMuted = muteAction != MuteAction.IGNORE || input.closesIncidents();
     this.now = input.now();
-    this.notified = input.last().map(LogEntry::notified).orElse(Set.of());
-    this.awaited = input.last().map(LogEntry::awaited).orElse(Set.of());
+    this.notified = log.last().map(LogEntry::notified).orElse(Set.of());
+    this.awaited = log.last().map(LogEntry::awaited).orElse(Set.of());
   }
 
   static Selection select(PlanInput input, MuteAction muteAction) {
@@ -60,7 +62,7 @@ final class AlertSelector {
 
   private Selection run() {
     var leftOver = new HashSet<>(input.due());
-    leftOver.addAll(input.open());
+    leftOver.addAll(log.open());
     for (Alert alert : input.flushed()) {
       leftOver.remove(alert.fingerprint());
       add(refresh(alert), alert.isResolved(now));
@@ -130,7 +132,7 @@ final class AlertSelector {
       }
       case Eligibility.Routed _ when input.due().contains(id) -> include(alert);
       case Eligibility.Routed _ -> routedFiring.add(alert);
-      case Eligibility.Unrouted _ when input.open().contains(id) -> unroutedFiring.add(alert);
+      case Eligibility.Unrouted _ when log.open().contains(id) -> unroutedFiring.add(alert);
       case Eligibility.Muted(String by) -> mutedFiring.put(id, new MutedAlert(alert, by));
       case Eligibility.Unrouted _, Eligibility.Excluded _ -> {}
     }
@@ -140,9 +142,9 @@ final class AlertSelector {
     switch (eligibility) {
       case Eligibility.Flushed _ ->
           addUnmutedResolved(
-              alert, (resolvedAtFlush && input.sendResolved()) || isResolutionLogged(alert));
+              alert, (resolvedAtFlush && log.sendResolved()) || isResolutionLogged(alert));
       case Eligibility.Routed _, Eligibility.Unrouted _ -> addUnmutedResolved(alert, false);
-      case Eligibility.Muted(String by) when input.open().contains(alert.fingerprint()) -> {
+      case Eligibility.Muted(String by) when log.open().contains(alert.fingerprint()) -> {
         if (resolvesWhenMuted) {
           despite.add(by);
           mutedIncluded++;
@@ -165,7 +167,7 @@ final class AlertSelector {
       }
       overflow++;
     }
-    if (listedAnyway || input.open().contains(id)) {
+    if (listedAnyway || log.open().contains(id)) {
       include(alert);
     }
   }
@@ -175,8 +177,7 @@ final class AlertSelector {
     Fingerprint id = alert.fingerprint();
     return awaited.contains(id)
         || isResolutionLogged(alert)
-        || input
-            .last()
+        || log.last()
             .filter(last ->
                 last.firing().contains(id)
                     && !Continuity.isNew(alert, last.at(), Evidence.END_FLUSHED))
@@ -192,8 +193,7 @@ final class AlertSelector {
 
   /// When the last notification resolved the alert, if that was after this occurrence began.
   private Optional<Instant> resolutionLoggedAt(Alert alert) {
-    return input
-        .last()
+    return log.last()
         .filter(last -> last.resolved().contains(alert.fingerprint()))
         .map(LogEntry::at)
         .filter(alert.startsAt()::isBefore);
@@ -218,7 +218,7 @@ final class AlertSelector {
       return;
     }
     mutedFiring.forEach((id, muted) -> {
-      if (input.open().contains(id)) {
+      if (log.open().contains(id)) {
         despite.add(muted.by());
         mutedIncluded++;
         Instant start = Instants.earlier(muted.alert().startsAt(), now);
@@ -248,10 +248,10 @@ final class AlertSelector {
       keepOpen.addAll(mutedFiring.keySet());
       // A muted alert that was never notified holds back only a resolution that is muted too.
       if (mutedIncluded < alerts.size()) {
-        keepOpen.retainAll(input.open());
+        keepOpen.retainAll(log.open());
       }
     } else if (resolvesWhenMuted) {
-      mutedFiring.keySet().stream().filter(input.open()::contains).forEach(keepOpen::add);
+      mutedFiring.keySet().stream().filter(log.open()::contains).forEach(keepOpen::add);
     }
     outside.retainAll(notified);
     return new Selection.Omitted(outside, keepOpen, mutedResolved);

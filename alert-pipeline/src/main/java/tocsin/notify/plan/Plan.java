@@ -5,8 +5,43 @@ public sealed interface Plan {
   /// The alerts that the decision is about.
   Selection selection();
 
+  /// How much of a notification one request has; see [Splitter].
+  enum Extent {
+    WHOLE,
+    /// The whole, after its digest was refused.
+    OUTSIDE_DIGEST,
+    /// All alerts in their real state, so that none that has ended is firing.
+    AS_RESOLVED,
+    /// All but the alerts that ended undelivered.
+    CURRENT,
+    /// Some of the due alerts.
+    PART
+  }
+
   /// Send the selected alerts.
-  record Send(Selection selection, SendReason reason) implements Plan {}
+  ///
+  /// @param outstanding what the outbox holds until everything is delivered
+  record Send(Selection selection, SendReason reason, Extent extent, Selection outstanding)
+      implements Plan {
+    /// A whole notification.
+    public Send(Selection selection, SendReason reason) {
+      this(selection, reason, Extent.WHOLE, selection);
+    }
+
+    /// Whether this request stands in for one that has failed.
+    public boolean isSubstitute() {
+      return extent != Extent.WHOLE;
+    }
+
+    Send as(Extent other) {
+      return new Send(selection, reason, other, outstanding);
+    }
+
+    /// A copy with other contents for the outbox.
+    public Send leaving(Selection other) {
+      return new Send(selection, reason, extent, other);
+    }
+  }
 
   /// Send nothing.
   record Skip(Selection selection, SkipReason reason) implements Plan {}

@@ -1,11 +1,9 @@
 package tocsin.notify.plan;
 
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import tocsin.alert.Alert;
 import tocsin.incident.Acknowledgement;
 import tocsin.labels.Fingerprint;
 
@@ -21,12 +19,8 @@ public final class Planner {
   /// @param muteAction what the integration gets for a notified alert that has been muted since
   /// @param droppedAt gives the time at which an operator dropped a notification with these
   ///   contents from the outbox
-  /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
   public static Plan plan(
-      PlanInput input,
-      MuteAction muteAction,
-      Function<Selection, Optional<Instant>> droppedAt,
-      Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
+      PlanInput input, MuteAction muteAction, Function<Selection, Optional<Instant>> droppedAt) {
     Selection selection = AlertSelector.select(input, muteAction);
     if (selection.alerts().isEmpty()) {
       return new Plan.Skip(selection, new SkipReason.NoAlerts());
@@ -43,15 +37,15 @@ public final class Planner {
         && (input.closesIncidents() || !hasUnmutedAlert(input))) {
       return new Plan.Skip(selection, new SkipReason.IncidentStillFiring(keepOpen));
     }
-    var log =
-        new Deduplication(input.last(), input.open(), input.sendResolved(), input.repeatBefore());
+    Deduplication log = input.log();
     Optional<SendReason> reason = log.sendReason(selection.firing(), selection.resolved());
     if (reason.isEmpty()) {
       return new Plan.Skip(selection, log.skipReason(selection.firing()));
     }
     // An acknowledgement stops repeats, but not news.
     if (reason.get() == SendReason.REPEAT) {
-      Optional<Acknowledgement> acknowledged = acknowledgement.apply(selection.firingAlerts());
+      Optional<Acknowledgement> acknowledged =
+          log.acknowledgement().apply(selection.firingAlerts());
       if (acknowledged.isPresent()) {
         return new Plan.Skip(selection, new SkipReason.Acknowledged(acknowledged.get()));
       }

@@ -1,6 +1,7 @@
 package tocsin.notify.plan;
 
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import tocsin.alert.Alert;
@@ -43,8 +44,27 @@ public record Selection(
   /// @param stillNotified firing alerts outside the pending flushes that remain notified
   /// @param keepOpen firing alerts that still need their resolution, and keep an incident open
   /// @param mutedResolved notified alerts whose resolution is muted
+  /// @param stillResolved resolved alerts that a part lacks, and that need no further notification
+  /// @param withheld firing alerts that a part lacks
   public record Omitted(
-      Set<Fingerprint> stillNotified, Set<Fingerprint> keepOpen, Set<Fingerprint> mutedResolved) {}
+      Set<Fingerprint> stillNotified,
+      Set<Fingerprint> keepOpen,
+      Set<Fingerprint> mutedResolved,
+      Set<Fingerprint> stillResolved,
+      Set<Fingerprint> withheld) {
+    /// Those of a whole notification.
+    public Omitted(
+        Set<Fingerprint> stillNotified, Set<Fingerprint> keepOpen, Set<Fingerprint> mutedResolved) {
+      this(stillNotified, keepOpen, mutedResolved, Set.of(), Set.of());
+    }
+  }
+
+  /// The fingerprints of alerts, in their order.
+  public static Set<Fingerprint> ids(List<Alert> alerts) {
+    Set<Fingerprint> ids = LinkedHashSet.newLinkedHashSet(alerts.size());
+    alerts.forEach(alert -> ids.add(alert.fingerprint()));
+    return ids;
+  }
 
   /// The alerts that are presented as firing.
   public List<Alert> firingAlerts() {

@@ -1,4 +1,5 @@
-/// Pure functions that decide what one integration should be sent about one group, and why.
+/// Decides what one integration should be sent about one group, and why. Only the [Splitter] has
+/// state.
 ///
 /// Old groups are resolved once all live members have the same routing tree.
 ///

@@ -160,12 +160,9 @@ final class FailingReceivers implements Detector {
         : State.PENDING;
   }
 
-  /// Whether an entry has an alert, other than an alarm, that still fired at a time. A very large
-  /// one names none.
+  /// Whether an entry has an alert, other than an alarm, that still fired at a time.
   private boolean firedAfter(OutboxEntry entry, Instant time) {
-    return entry.firing().isEmpty()
-        ? entry.resolved().isEmpty() && entry.lastAt().isAfter(time)
-        : firingAfter(entry, time).findAny().isPresent();
+    return firingAfter(entry, time).findAny().isPresent();
   }
 
   private Stream<Alert> firingAfter(OutboxEntry entry, Instant time) {

@@ -85,14 +85,15 @@ final class PlannerTest {
             due,
             latest::get,
             alert -> eligibility.get(alert.name()),
-            last,
-            last.map(LogEntry::awaited).orElse(Set.of()),
-            sendResolved,
+            new Deduplication(
+                last,
+                last.map(LogEntry::awaited).orElse(Set.of()),
+                sendResolved,
+                Instant.EPOCH,
+                _ -> Optional.empty()),
             closesIncidents,
-            Instant.EPOCH,
             NOW),
         muteAction,
-        _ -> Optional.empty(),
         _ -> Optional.empty());
   }
 

@@ -182,6 +182,11 @@ public final class Telemetry implements AutoCloseable {
     }
 
     @Override
+    public boolean replacesMessages() {
+      return plain.replacesMessages();
+    }
+
+    @Override
     public String target(Notification notification) {
       return plain.target(notification);
     }

@@ -1,0 +1,279 @@
+package tocsin.notify.plan;
+
+import com.google.common.collect.Sets;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedSet;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import tocsin.alert.Alert;
+import tocsin.alert.Severity;
+import tocsin.duration.Instants;
+import tocsin.labels.Fingerprint;
+import tocsin.notify.plan.Plan.Extent;
+
+/// Chooses what to send after a failure that the contents of the message may have caused, so that
+/// no alert keeps another from the receiver. It changes no plan before such a failure.
+///
+/// 1. After a refusal, the alerts that ended undelivered are listed as resolved, where Alertmanager
+///    would list them.
+/// 2. After any such failure, they are left out. One of these two messages is Alertmanager's.
+/// 3. After a refusal, the due alerts are sent in parts, the most urgent first. A refused part is
+///    halved. An alert that is refused alone is a *suspect*, and is in no part with others.
+/// 4. One suspect is tried alone. Its refusal ends the *round*, and the rest is a dead letter.
+///
+/// Only this member knows the round. The notification log has each delivered part, so a peer or a
+/// later process sends none of them again.
+public final class Splitter {
+  /// The most parts of one flush. Higher floods a receiver with the parts of a storm. Lower leaves
+  /// more of it to the next flush.
+  static final int MAX_PARTS = 32;
+
+  /// After this many alerts in a row were refused alone, the receiver seems to refuse everything,
+  /// and all alerts are suspects. Higher sends more requests to such a receiver.
+  private static final int MAX_REFUSED_ALONE = 4;
+
+  /// The one that was tried longest ago comes first.
+  private final SequencedSet<Fingerprint> suspects = new LinkedHashSet<>();
+
+  /// The alerts of the last request, if it failed.
+  private Set<Fingerprint> failed = Set.of();
+
+  /// What the receiver has refused in this round.
+  private final Set<Extent> refused = EnumSet.noneOf(Extent.class);
+
+  /// Whether it has refused anything since the last whole delivery.
+  private boolean wasRefused;
+
+  private boolean leavesDigest;
+
+  /// Whether a part leaves out the notified alerts, although it replaces their message.
+  private boolean omitsNotified;
+
+  private int partSize = Integer.MAX_VALUE;
+  private int refusedAlone;
+  private int parts;
+
+  /// Chooses the next request. Changes no state.
+  ///
+  /// @param whole the plan for `input`
+  /// @param replacesMessages whether a notification overwrites the text of the previous one
+  public Plan.Send next(
+      Plan.Send whole,
+      PlanInput input,
+      Function<PlanInput, Plan> planner,
+      boolean replacesMessages) {
+    if (leavesDigest) {
+      return whole.as(Extent.OUTSIDE_DIGEST);
+    }
+    if (!failed.isEmpty() && !refused.contains(Extent.CURRENT)) {
+      Optional<Plan.Send> current = withoutEnded(whole, input, planner);
+      if (current.isPresent()) {
+        return current.get();
+      }
+    }
+    return refused.isEmpty() || parts >= MAX_PARTS
+        ? whole
+        : part(whole.selection(), input.log(), replacesMessages && !omitsNotified).orElse(whole);
+  }
+
+  /// Empty unless alerts of the failed request have ended, and others are to be sent.
+  private Optional<Plan.Send> withoutEnded(
+      Plan.Send whole, PlanInput input, Function<PlanInput, Plan> planner) {
+    Set<Fingerprint> ended = input.log().endedUndelivered(whole.selection());
+    if (Collections.disjoint(failed, ended)) {
+      return Optional.empty();
+    }
+    Set<Fingerprint> listed = endedBesideOthers(whole.selection());
+    if (wasRefused
+        && input.log().sendResolved()
+        && !listed.isEmpty()
+        && !refused.contains(Extent.AS_RESOLVED)) {
+      if (refused.isEmpty()) {
+        // If the receiver has been fixed, it gets them as firing.
+        return Optional.of(whole);
+      }
+      PlanInput asResolved = input.without(Sets.difference(ended, listed)).notDue(listed);
+      if (planner.apply(asResolved) instanceof Plan.Send plan) {
+        return Optional.of(plan.as(Extent.AS_RESOLVED));
+      }
+    }
+    return planner.apply(input.without(ended)) instanceof Plan.Send plan
+        ? Optional.of(plan.as(Extent.CURRENT))
+        : Optional.empty();
+  }
+
+  /// The late alerts that ended while another alert kept their group alive.
+  private static Set<Fingerprint> endedBesideOthers(Selection whole) {
+    Set<Fingerprint> late = Selection.ids(whole.late());
+    Instant firstStart =
+        whole.alerts().stream()
+            .filter(alert -> !late.contains(alert.fingerprint()))
+            .map(Alert::startsAt)
+            .reduce(Instant.MAX, Instants::earlier);
+    return Selection.ids(
+        whole.late().stream().filter(alert -> alert.endsAt().isAfter(firstStart)).toList());
+  }
+
+  private Optional<Plan.Send> part(Selection whole, Deduplication log, boolean listsNotified) {
+    List<Fingerprint> notified =
+        whole.firingAlerts().stream()
+            .map(Alert::fingerprint)
+            .filter(id -> !whole.unsent().contains(id) && !suspects.contains(id))
+            .toList();
+    // A message without a firing alert says that the group is resolved.
+    boolean stillFires = !whole.isAllResolved() || !whole.omitted().keepOpen().isEmpty();
+    List<Fingerprint> sendable =
+        log.due(whole).stream()
+            .filter(alert -> !alert.isResolved(whole.at()) || !stillFires || !notified.isEmpty())
+            .sorted(mostUrgentFirst(whole))
+            .map(Alert::fingerprint)
+            .toList();
+    Set<Fingerprint> chosen = choose(sendable);
+    if (chosen.isEmpty()) {
+      return Optional.empty();
+    }
+    if (listsNotified) {
+      chosen.addAll(notified);
+    } else if (stillFires && Collections.disjoint(chosen, whole.firing())) {
+      chosen.add(notified.getFirst());
+    }
+    Selection part = log.part(whole, chosen);
+    return log.sendReason(part.firing(), part.resolved())
+        .map(reason -> new Plan.Send(part, reason).as(Extent.PART));
+  }
+
+  private Set<Fingerprint> choose(List<Fingerprint> sendable) {
+    var chosen = new HashSet<Fingerprint>();
+    sendable.stream()
+        .filter(Predicate.not(suspects::contains))
+        .limit(partSize)
+        .forEach(chosen::add);
+    if (chosen.isEmpty() && refusedAlone == 0) {
+      suspects.stream().filter(Set.copyOf(sendable)::contains).limit(1).forEach(chosen::add);
+    }
+    return chosen;
+  }
+
+  /// Firing alerts by severity, then resolutions, and then the alerts that ended undelivered.
+  private static Comparator<Alert> mostUrgentFirst(Selection whole) {
+    Set<Fingerprint> late = Selection.ids(whole.late());
+    return Comparator.comparing((Alert alert) -> late.contains(alert.fingerprint()))
+        .thenComparing(alert -> alert.isResolved(whole.at()))
+        .thenComparing(alert -> Severity.rank(alert.labels().get("severity")));
+  }
+
+  /// What the outbox should hold of a notification. After a refusal, that is only its due alerts,
+  /// because the others are delivered without them.
+  public Selection outstanding(Selection whole, Deduplication log) {
+    return wasRefused ? log.part(whole, Selection.ids(log.due(whole))) : whole;
+  }
+
+  /// Whether the last request failed with an alert that this selection lacks.
+  public boolean avoidsFailure(Selection next) {
+    return failed.stream()
+        .anyMatch(id -> !next.firing().contains(id) && !next.resolved().contains(id));
+  }
+
+  /// Reports a failure that will be retried. It looks like an outage, in which parts do not help.
+  public void failed(Plan.Send sent) {
+    endRound();
+    failed = Selection.ids(sent.selection().alerts());
+  }
+
+  /// Reports the refusal of a digest, which another group may have caused.
+  public void digestRefused() {
+    leavesDigest = true;
+  }
+
+  /// Reports a refusal.
+  public void refused(Plan.Send sent, Deduplication log) {
+    switch (sent.extent()) {
+      case WHOLE, OUTSIDE_DIGEST -> endRound();
+      case AS_RESOLVED, CURRENT -> startParts();
+      case PART -> parts++;
+    }
+    refused.add(sent.extent());
+    wasRefused = true;
+    failed = Selection.ids(sent.selection().alerts());
+    Set<Fingerprint> outstanding = Selection.ids(log.due(sent.outstanding()));
+    suspects.retainAll(outstanding);
+    Set<Fingerprint> tried = Selection.ids(log.due(sent.selection()));
+    if (tried.size() > 1) {
+      if (Collections.disjoint(tried, suspects)) {
+        partSize = Math.ceilDiv(tried.size(), 2);
+      }
+    } else if (!omitsNotified && !tried.containsAll(sent.selection().firing())) {
+      // The notified alerts beside it may be the cause.
+      omitsNotified = true;
+    } else {
+      suspect(tried, outstanding);
+    }
+  }
+
+  private void suspect(Set<Fingerprint> alone, Set<Fingerprint> outstanding) {
+    if (++refusedAlone == MAX_REFUSED_ALONE) {
+      suspects.addAll(outstanding);
+    }
+    alone.forEach(suspects::addLast);
+    omitsNotified = false;
+    // One more alert shows whether the receiver accepts any.
+    partSize = 1;
+  }
+
+  /// Reports a delivery by this member.
+  public void delivered(Plan.Send sent) {
+    failed = Set.of();
+    if (sent.extent() != Extent.PART) {
+      wasRefused &= sent.isSubstitute();
+      endRound();
+      return;
+    }
+    parts++;
+    if (!Collections.disjoint(suspects, Selection.ids(sent.selection().alerts()))) {
+      suspects.clear();
+    }
+    if (refusedAlone > 0) {
+      refusedAlone = 0;
+      partSize = Integer.MAX_VALUE;
+    }
+  }
+
+  /// Reports a delivery by a peer, which counts towards the limit of the flush.
+  public void peerDelivered() {
+    parts++;
+  }
+
+  /// Reports a flush, which allows further parts.
+  public void flushed() {
+    parts = 0;
+  }
+
+  /// Ends the parts, after a dead letter.
+  public void endRound() {
+    leavesDigest = false;
+    refused.clear();
+    startParts();
+  }
+
+  private void startParts() {
+    omitsNotified = false;
+    partSize = Integer.MAX_VALUE;
+    refusedAlone = 0;
+  }
+
+  /// Has the whole notification sent next, as after a reload or a manual retry.
+  public void reset() {
+    endRound();
+    suspects.clear();
+    failed = Set.of();
+    parts = 0;
+  }
+}
