@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -15,7 +16,6 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.RegexTransformer;
-import picocli.CommandLine.UnmatchedArgumentException;
 import tocsin.duration.DurationText;
 import tocsin.duration.GoDuration;
 import tocsin.server.cli.Cli;
@@ -54,12 +54,13 @@ public final class CommandLineReader {
   /// Reads flags.
   public static Request read(String... arguments) {
     var flags = new ServerFlags();
-    CommandLine line = commandLine(flags);
+    CommandLine line = commandLine(flags).setUnmatchedArgumentsAllowed(true);
     try {
       var parsed = line.parseArgs(arguments);
       refuseRepeats(parsed);
-      if (!parsed.unmatched().isEmpty()) {
-        return new Request.Refuse(error(unknown(parsed.unmatched().getFirst())));
+      var warnings = new ArrayList<>(overridden(parsed));
+      for (String flag : connectFlags(parsed.unmatched())) {
+        warnings.add(flag + " has no effect: Tocsin does not serve Alertmanager's Connect API");
       }
       if (parsed.isUsageHelpRequested()) {
         return new Request.Help();
@@ -67,8 +68,7 @@ public final class CommandLineReader {
       if (flags.version) {
         return new Request.Print(Version.text("tocsin"));
       }
-      return new Request.Serve(
-          flags.options(texts(line), overridden(parsed), parsed::hasMatchedOption));
+      return new Request.Serve(flags.options(texts(line), warnings, parsed::hasMatchedOption));
     } catch (ParameterException e) {
       return new Request.Refuse(error(reason(e)));
     } catch (IllegalArgumentException e) {
@@ -86,6 +86,26 @@ public final class CommandLineReader {
             "flag '" + flag.longestName().replaceFirst("^-+", "") + "' cannot be repeated");
       }
     }
+  }
+
+  /// Returns the names of the Connect API's flags, which are known only by their prefix.
+  ///
+  /// @throws IllegalArgumentException if there is any other argument, or a flag lacks its value
+  private static List<String> connectFlags(List<String> unmatched) {
+    var names = new ArrayList<String>();
+    for (Iterator<String> rest = unmatched.iterator(); rest.hasNext(); ) {
+      String argument = rest.next();
+      if (!argument.startsWith(InertFlags.CONNECT_PREFIX)) {
+        throw new IllegalArgumentException(unknown(argument));
+      }
+      boolean hasValue =
+          argument.contains("=") || (rest.hasNext() && !rest.next().startsWith("--"));
+      if (!hasValue) {
+        throw new IllegalArgumentException(expectedArgument(argument));
+      }
+      names.add(argument.split("=", 2)[0]);
+    }
+    return names;
   }
 
   private static List<String> overridden(CommandLine.ParseResult parsed) {
@@ -163,11 +183,14 @@ public final class CommandLineReader {
 
   private static String reason(ParameterException e) {
     return switch (e) {
-      case UnmatchedArgumentException unmatched -> unknown(unmatched.getUnmatched().getFirst());
       case MissingParameterException missing ->
-          "expected argument for flag '" + flag(missing.getMissing().getFirst()) + "'";
+          expectedArgument(flag(missing.getMissing().getFirst()));
       default -> cause(e);
     };
+  }
+
+  private static String expectedArgument(String flag) {
+    return "expected argument for flag '" + flag + "'";
   }
 
   private static String flag(@Nullable ArgSpec argument) {

@@ -7,6 +7,9 @@ import picocli.CommandLine.Option;
 final class InertFlags {
   static final String HEADING = "Accepted for compatibility with Alertmanager";
 
+  /// Begins the names of the limits of Alertmanager's Connect API. Each takes a value.
+  static final String CONNECT_PREFIX = "--api.connect.";
+
   @Option(
       names = "--auto-gomemlimit",
       negatable = true,
@@ -17,6 +20,11 @@ final class InertFlags {
       names = "--auto-gomemlimit.ratio",
       description = "No effect: set -XX:MaxRAMPercentage in TOCSIN_JAVA_OPTS.")
   double memoryRatio = 0.9;
+
+  @Option(
+      names = "--auto-gomemlimit.refresh-interval",
+      description = "No effect: the JVM reads the container's memory limit only at its start.")
+  Duration memoryRefresh = Duration.ZERO;
 
   @Option(
       names = "--data.maintenance-interval",

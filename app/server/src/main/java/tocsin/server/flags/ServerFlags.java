@@ -179,11 +179,11 @@ public class ServerFlags {
   /// Validates the flags.
   ///
   /// @param texts their values as text, for display
-  /// @param overridden warnings about repeated flags
+  /// @param ignored warnings about flags that are repeated, or known only by their prefix
   /// @param isGiven whether the command line has a flag
   /// @throws IllegalArgumentException if a value is invalid
   Options options(
-      SequencedMap<String, String> texts, List<String> overridden, Predicate<String> isGiven) {
+      SequencedMap<String, String> texts, List<String> ignored, Predicate<String> isGiven) {
     if (configFile.isEmpty()) {
       throw new IllegalArgumentException("tocsin: Options.ConfigFile is required");
     }
@@ -216,7 +216,7 @@ public class ServerFlags {
         Features.matchers(Features.read(features)),
         texts,
         Stream.of(
-                overridden.stream(),
+                ignored.stream(),
                 web.warnings(),
                 cluster.warnings().stream(),
                 Features.warnings(Features.read(features)))

@@ -249,6 +249,41 @@ class CommandLineReaderTest {
   }
 
   @Test
+  void theFlagsOfTheConnectApiAreAcceptedWithAWarningForEach() {
+    Options options =
+        served("--api.connect.a=4", "--api.connect.b", "-1s", "--config.file", "b.yml");
+
+    assertThat(options.configFile()).isEqualTo(Path.of("b.yml"));
+    assertThat(options.warnings())
+        .containsExactly(
+            "--api.connect.a has no effect: Tocsin does not serve Alertmanager's Connect API",
+            "--api.connect.b has no effect: Tocsin does not serve Alertmanager's Connect API");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --api.connect.a                         | expected argument for flag '--api.connect.a'
+          --api.connect.a --config.file=b.yml     | expected argument for flag '--api.connect.a'
+          --api.connect.a --api.connect.b=1       | expected argument for flag '--api.connect.a'
+          --api.connect.a=1 --confg.file=b.yml    | --confg.file
+          --api.connect.a=1 stray                 | stray
+          --api.connection=1                      | --api.connection
+          --auto-gomemlimit.refresh-interval=soon | flag '--auto-gomemlimit.refresh-interval':
+          """)
+  void aFlagWithoutEffectHidesNoMistake(String flags, String error) {
+    assertThat(refused(flags.split(" "))).contains(error);
+  }
+
+  @Test
+  void theRefreshIntervalOfGosMemoryLimitIsAccepted() {
+    assertThat(served("--auto-gomemlimit", "--auto-gomemlimit.refresh-interval=30s").flags())
+        .containsEntry("auto-gomemlimit.refresh-interval", "30s");
+  }
+
+  @Test
   void featuresAddUpAndAnEqualValueCancelsNothing() {
     var request =
         (CommandLineReader.Request.Serve)
