@@ -42,12 +42,17 @@ public final class CalendarRanges {
     };
   }
 
-  /// A range across the end of the week gives two, which members of every release understand.
   public static List<Range> weekdays(String text) {
     Range range = range(text.toLowerCase(Locale.ROOT), CalendarRanges::weekday);
+    return unwrapped(range, 0, DAYS.size() - 1);
+  }
+
+  /// A range across the end of the week or year gives two, which members of every release
+  /// understand.
+  private static List<Range> unwrapped(Range range, int first, int last) {
     return range.begin() <= range.end()
         ? List.of(range)
-        : List.of(new Range(range.begin(), DAYS.size() - 1), new Range(0, range.end()));
+        : List.of(new Range(range.begin(), last), new Range(first, range.end()));
   }
 
   private static int weekday(String text) {
@@ -56,12 +61,12 @@ public final class CalendarRanges {
     return day;
   }
 
-  public static Range months(String text) {
+  public static List<Range> months(String text) {
     Range range = range(text.toLowerCase(Locale.ROOT), CalendarRanges::month);
     check(
-        range.begin() <= range.end(),
-        "end month " + range.end() + " is before start month " + range.begin());
-    return range;
+        range.begin() <= range.end() || (range.begin() <= MONTHS.size() && range.end() >= 1),
+        text + " is not a valid range of months: a month is from 1 to 12");
+    return unwrapped(range, 1, MONTHS.size());
   }
 
   private static int month(String text) {

@@ -73,7 +73,8 @@ public final class TimeIntervalReader {
             ranges(fields, "weekdays", CalendarRanges::weekdays)
                 .map(days -> days.stream().flatMap(List::stream).toList()),
             ranges(fields, "days_of_month", CalendarRanges::daysOfMonth),
-            ranges(fields, "months", CalendarRanges::months),
+            ranges(fields, "months", CalendarRanges::months)
+                .map(months -> months.stream().flatMap(List::stream).toList()),
             ranges(fields, "years", CalendarRanges::years),
             fields.parsed("location", TimeIntervalReader::zone).orElse(location));
     fields.done("time interval");

@@ -21,7 +21,7 @@ import tocsin.yaml.Problems;
 
 /// Valid and invalid configurations. `ConfigVerdictsBesideIT` confirms the verdicts with `amtool
 /// check-config`. Those in `corpus-newer` need a newer amtool than Debian's, and follow the
-/// documentation of Alertmanager 0.35.
+/// documentation of Alertmanager 0.35, or its main branch.
 final class ConfigCorpusTest {
   static Stream<Path> corpus() {
     return Stream.of("/corpus", "/corpus-newer").flatMap(ConfigCorpusTest::files);

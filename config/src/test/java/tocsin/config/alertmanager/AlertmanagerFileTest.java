@@ -8,12 +8,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tocsin.config.ScheduleSyntax;
 import tocsin.config.TimeIntervalReader;
 import tocsin.config.alertmanager.AlertmanagerFile.Read;
 import tocsin.http.Destinations;
@@ -340,5 +343,27 @@ final class AlertmanagerFileTest {
             IntStream.range(0, 7)
                 .filter(day -> interval.contains(thursday.plus(Duration.ofDays(day)))))
         .containsExactly(1, 2, 3, 4);
+  }
+
+  @Test
+  void monthsMayCrossNewYearWithinTheGivenYears() {
+    String text = "{months: ['November:february'], years: ['2027']}";
+    TimeInterval interval =
+        TimeIntervalReader.interval(
+            Fields.of(YamlReader.read("", text, problems).orElseThrow(), problems));
+    assertThat(
+            IntStream.range(0, 36)
+                .mapToObj(YearMonth.of(2026, 1)::plusMonths)
+                .filter(month ->
+                    interval.contains(month.atDay(1).atStartOfDay().toInstant(ZoneOffset.UTC)))
+                .map(YearMonth::toString))
+        .containsExactly("2027-01", "2027-02", "2027-11", "2027-12");
+  }
+
+  /// Recurring silences are replicated as ranges, and older members match no reversed range.
+  @Test
+  void monthsAcrossNewYearBecomeTwoRanges() {
+    assertThat(ScheduleSyntax.print(ScheduleSyntax.parse("months: ['11:2', '12:1', '5:6']")))
+        .startsWith("- months: ['11:12', '1:2', '12', '1', '5:6']");
   }
 }

@@ -72,7 +72,7 @@ final class ConfigPrinterTest {
         - times: [{start_time: '22:00', end_time: '24:00'}]
           weekdays: ['Monday:Friday', sunday, 'sunday:sunday']
           days_of_month: ['1:5', '-3:-1']
-          months: ['january:march', '5']
+          months: ['january:march', '5', 'november:february']
           years: ['2020:2022', '2030']
           location: Europe/Paris
       """;
@@ -138,7 +138,7 @@ final class ConfigPrinterTest {
                   end_time: "24:00"
                 weekdays: ['monday:friday', sunday, sunday]
                 days_of_month: ["1:5", '-3:-1']
-                months: ["1:3", "5"]
+                months: ["1:3", "5", "11:2"]
                 years: ['2020:2022', "2030"]
                 location: Europe/Paris
             """);

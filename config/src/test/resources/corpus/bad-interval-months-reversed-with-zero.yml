@@ -1,0 +1,6 @@
+route: {receiver: default}
+time_intervals: [{name: x, time_intervals: [{months: ['11:0']}]}]
+receivers:
+- name: default
+  webhook_configs:
+  - url: http://127.0.0.1:9/hook
