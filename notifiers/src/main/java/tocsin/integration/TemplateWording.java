@@ -26,8 +26,7 @@ public record TemplateWording(Templates templates, String externalUrl)
   @Override
   public BoundTemplates about(Notification notification, int truncatedAlerts) {
     Facts facts = facts(notification, notification.routeLabels(), externalUrl);
-    return new Expanded(
-        templates, TemplateData.of(facts, notification.groupKey(), truncatedAlerts));
+    return new Expanded(templates, TemplateData.of(facts, truncatedAlerts));
   }
 
   /// The template data for a notification with these route labels.
@@ -47,7 +46,8 @@ public record TemplateWording(Templates templates, String externalUrl)
         CommonLabels.of(alerts.stream().map(Alert::labels).toList()),
         CommonLabels.of(alerts.stream().map(Alert::annotations).toList()),
         routeLabels,
-        externalUrl);
+        externalUrl,
+        notification.groupKey());
   }
 
   private static AlertFacts facts(Alert alert, Notification notification) {

@@ -60,8 +60,7 @@ public final class WebhookBody {
   /// Encodes the payload with this `version` field, and with `metadata` unless it is empty.
   public byte[] bytes(String version, Map<String, String> metadata) {
     Map<String, Object> payload =
-        TemplateWording.facts(told(), notification.routeLabels(), externalUrl)
-            .payload(notification.groupKey(), truncated());
+        TemplateWording.facts(told(), notification.routeLabels(), externalUrl).payload(truncated());
     payload.put("version", version);
     if (!metadata.isEmpty()) {
       payload.put("metadata", metadata);

@@ -2,6 +2,7 @@ package tocsin.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
 import java.time.InstantSource;
 import java.util.List;
@@ -32,6 +33,19 @@ final class TemplateWordingTest {
         .isEqualTo("team\\.x firing 1");
     assertThat(templates.html("{{ \"<b>\" }}")).isEqualTo("&lt;b&gt;");
     assertThatThrownBy(() -> templates.text("{{ .Nothing }}")).isInstanceOf(WordingException.class);
+  }
+
+  @Test
+  void fieldsAndRouteLabelsSeeTheGroupKey() throws WordingException {
+    var notification = Fixtures.notification(Fixtures.firing("a"));
+    BoundTemplates templates = wording.about(notification);
+
+    assertThat(templates.text("{{ .GroupKey }}")).isNotEmpty().isEqualTo(notification.groupKey());
+    assertThat(Structured.of(Map.of("all", "{{ toJson . }}")).renderMap(templates).get("all"))
+        .asInstanceOf(MAP)
+        .containsEntry("groupKey", notification.groupKey());
+    assertThat(new RouteLabelWords(wording).render(Map.of("key", "{{ .GroupKey }}"), notification))
+        .isEqualTo(Labels.of("key", notification.groupKey()));
   }
 
   @Test

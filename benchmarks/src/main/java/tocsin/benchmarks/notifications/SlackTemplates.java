@@ -93,7 +93,8 @@ public class SlackTemplates {
         common,
         Labels.EMPTY,
         Labels.EMPTY,
-        "http://am.example:9093");
+        "http://am.example:9093",
+        "{}:{alertname=\"HighCPU\"}");
   }
 
   private static AlertFacts alert(int number) {

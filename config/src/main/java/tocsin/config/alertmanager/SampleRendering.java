@@ -43,7 +43,8 @@ final class SampleRendering {
           "GroupLabels",
           "CommonLabels",
           "CommonAnnotations",
-          "ExternalURL");
+          "ExternalURL",
+          "GroupKey");
   private static final List<TemplateData> SAMPLES = List.of(sample("firing"), sample("resolved"));
 
   private final Templates templates;
@@ -76,7 +77,8 @@ final class SampleRendering {
             labels,
             annotations,
             Labels.EMPTY,
-            "http://localhost"));
+            "http://localhost",
+            "{}:" + labels));
   }
 
   /// The mistake in a valid template, with its correction.

@@ -249,6 +249,7 @@ class TeamRoutesReaderTest {
                 Labels.EMPTY,
                 Labels.EMPTY,
                 Labels.EMPTY,
+                "",
                 ""));
     String text =
         read(UPLOAD, OWN)

@@ -90,7 +90,8 @@ final class AlertTypes {
                   "CommonLabels",
                   "CommonAnnotations",
                   "RouteLabels",
-                  "ExternalURL"))
+                  "ExternalURL",
+                  "GroupKey"))
           .json(
               "receiver",
               "status",
@@ -100,7 +101,8 @@ final class AlertTypes {
               "commonLabels",
               "commonAnnotations",
               "routeLabels",
-              "externalURL")
+              "externalURL",
+              "groupKey")
           .build();
 
   private static final GoType DATA_POINTER = GoType.pointerTo(DATA);
@@ -118,7 +120,8 @@ final class AlertTypes {
         kv(facts.commonLabels()),
         kv(facts.commonAnnotations()),
         kv(facts.routeLabels()),
-        Value.of(facts.externalUrl()));
+        Value.of(facts.externalUrl()),
+        Value.of(facts.groupKey()));
   }
 
   private static Value alert(AlertFacts alert) {

@@ -15,7 +15,6 @@ public final class TemplateData {
 
   private final Facts facts;
   private final Value value;
-  private final String groupKey;
   private final int truncatedAlerts;
   private final Function<String, Optional<List<String>>> onCall;
 
@@ -23,9 +22,7 @@ public final class TemplateData {
       Facts facts,
       Value value,
       Function<String, Optional<List<String>>> onCall,
-      String groupKey,
       int truncatedAlerts) {
-    this.groupKey = groupKey;
     this.truncatedAlerts = truncatedAlerts;
     this.facts = facts;
     this.value = value;
@@ -52,6 +49,7 @@ public final class TemplateData {
   /// @param status `firing` or `resolved`
   /// @param reason why it is sent, in upstream's word
   /// @param externalUrl without a trailing slash
+  /// @param groupKey as in the webhook payload
   public record Facts(
       String receiver,
       String status,
@@ -61,7 +59,8 @@ public final class TemplateData {
       Labels commonLabels,
       Labels commonAnnotations,
       Labels routeLabels,
-      String externalUrl) {
+      String externalUrl,
+      String groupKey) {
     /// Copies the list.
     public Facts {
       alerts = List.copyOf(alerts);
@@ -69,30 +68,26 @@ public final class TemplateData {
 
     /// A new map with the fields of the webhook payload, in Alertmanager's order. A value is a
     /// text, a number, [Labels], or a list of such maps.
-    public Map<String, Object> payload(String groupKey, int truncatedAlerts) {
-      return WebhookPayload.of(this, groupKey, truncatedAlerts);
+    public Map<String, Object> payload(int truncatedAlerts) {
+      return WebhookPayload.of(this, truncatedAlerts);
     }
   }
 
   /// Converts a notification.
   public static TemplateData of(Facts facts) {
-    return of(facts, "", 0);
+    return of(facts, 0);
   }
 
-  /// Converts a notification, with the two fields of its webhook payload that only Mustache sees.
-  public static TemplateData of(Facts facts, String groupKey, int truncatedAlerts) {
-    return new TemplateData(facts, AlertTypes.data(facts), NOBODY, groupKey, truncatedAlerts);
+  /// Converts a notification, with the field of its webhook payload that only Mustache sees.
+  public static TemplateData of(Facts facts, int truncatedAlerts) {
+    return new TemplateData(facts, AlertTypes.data(facts), NOBODY, truncatedAlerts);
   }
 
   /// Uses a struct instead of a pointer, which affects only error messages.
   static TemplateData byValue(Facts facts) {
     Value.Struct pointer = AlertTypes.data(facts);
     return new TemplateData(
-        facts,
-        new Value.Struct(pointer.struct(), pointer.struct(), pointer.fields()),
-        NOBODY,
-        "",
-        0);
+        facts, new Value.Struct(pointer.struct(), pointer.struct(), pointer.fields()), NOBODY, 0);
   }
 
   /// The pairs that all label sets have.
@@ -129,7 +124,7 @@ public final class TemplateData {
   ///
   /// @param people who is on call for a schedule; empty if it is unknown
   public TemplateData withOnCall(Function<String, Optional<List<String>>> people) {
-    return new TemplateData(facts, value, people, groupKey, truncatedAlerts);
+    return new TemplateData(facts, value, people, truncatedAlerts);
   }
 
   Function<String, Optional<List<String>>> onCall() {
@@ -137,7 +132,7 @@ public final class TemplateData {
   }
 
   Map<String, Object> payload() {
-    return facts.payload(groupKey, truncatedAlerts);
+    return facts.payload(truncatedAlerts);
   }
 
   Value value() {

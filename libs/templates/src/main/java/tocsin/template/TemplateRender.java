@@ -114,7 +114,8 @@ public final class TemplateRender {
         labels(node.path("commonLabels")),
         labels(node.path("commonAnnotations")),
         labels(node.path("routeLabels")),
-        node.path("externalURL").asText());
+        node.path("externalURL").asText(),
+        node.path("groupKey").asText());
   }
 
   private static AlertFacts alert(JsonNode alert) throws TemplateException {
@@ -168,16 +169,18 @@ public final class TemplateRender {
             at.minus(Duration.ofMinutes(10)),
             at,
             "fingerprint2");
+    Labels groupLabels = pairs("grouplabelkey", "grouplabelvalue");
     return new Facts(
         "receiver",
         "alertstatus",
         List.of(first, second),
         "unknown",
-        pairs("grouplabelkey", "grouplabelvalue"),
+        groupLabels,
         commonLabels,
         commonAnnotations,
         Labels.EMPTY,
-        "https://example.com");
+        "https://example.com",
+        "{}:" + groupLabels);
   }
 
   private static Labels pairs(String key, String value) {

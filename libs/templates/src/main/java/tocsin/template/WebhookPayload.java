@@ -24,7 +24,7 @@ final class WebhookPayload {
 
   private WebhookPayload() {}
 
-  static Map<String, Object> of(Facts facts, String groupKey, int truncatedAlerts) {
+  static Map<String, Object> of(Facts facts, int truncatedAlerts) {
     var fields = new LinkedHashMap<String, Object>();
     fields.put("receiver", facts.receiver());
     fields.put("status", facts.status());
@@ -36,7 +36,7 @@ final class WebhookPayload {
     fields.put("routeLabels", facts.routeLabels());
     fields.put("externalURL", facts.externalUrl());
     fields.put("version", "4");
-    fields.put("groupKey", groupKey);
+    fields.put("groupKey", facts.groupKey());
     fields.put("truncatedAlerts", truncatedAlerts);
     return fields;
   }

@@ -35,6 +35,12 @@ final class AdditionalFunctionsTest {
   }
 
   @Test
+  void theExampleDataHasTheKeyOfItsGroup() throws TemplateException {
+    assertThat(render(".GroupKey", false))
+        .isEqualTo("{}:{grouplabelkey1=\"grouplabelvalue1\", grouplabelkey2=\"grouplabelvalue2\"}");
+  }
+
+  @Test
   void templatesOfTheServerRenderOffline() throws TemplateException {
     var flags =
         new TemplateRender.Flags(

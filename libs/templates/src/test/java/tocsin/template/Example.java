@@ -52,7 +52,8 @@ final class Example {
             TemplateData.common(all.stream().map(AlertFacts::labels).toList()),
             TemplateData.common(all.stream().map(AlertFacts::annotations).toList()),
             Labels.of(Map.of("team", "sre")),
-            "http://am.example:9093"));
+            "http://am.example:9093",
+            "{}:" + groupLabels));
   }
 
   static TemplateData both() {

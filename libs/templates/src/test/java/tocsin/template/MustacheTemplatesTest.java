@@ -53,7 +53,8 @@ class MustacheTemplatesTest {
             common,
             Labels.EMPTY,
             Labels.EMPTY,
-            "http://am"));
+            "http://am",
+            "{}:" + common));
   }
 
   private String text(String template) throws TemplateException {
@@ -64,6 +65,7 @@ class MustacheTemplatesTest {
   void theDataMatchesGoTemplates() throws TemplateException {
     assertThat(text("{{status}} {{commonLabels.alertname}} {{receiver}} {{externalURL}}"))
         .isEqualTo("firing Down chat http://am");
+    assertThat(text("{{groupKey}}")).isEqualTo("{}:{alertname=\"Down\"}");
     assertThat(text("{{#alerts}}{{labels.instance}}:{{status}};{{/alerts}}"))
         .isEqualTo("a<b:firing;c:resolved;");
     assertThat(text("{{numFiring}}/{{numResolved}}{{#isFiring}}!{{/isFiring}}")).isEqualTo("1/1!");

@@ -36,6 +36,7 @@ class SlowTemplatesTest {
                 Labels.EMPTY,
                 Labels.EMPTY,
                 Labels.EMPTY,
+                "",
                 "")));
   }
 

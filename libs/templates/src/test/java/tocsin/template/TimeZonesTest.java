@@ -42,6 +42,7 @@ final class TimeZonesTest {
                 Labels.EMPTY,
                 Labels.EMPTY,
                 Labels.EMPTY,
+                "",
                 ""));
     assertThat(templates.expandText("{{ now | tz `" + zone + "` | date `15:04 MST` }}", data))
         .isEqualTo(expected);

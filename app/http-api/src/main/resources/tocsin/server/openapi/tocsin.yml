@@ -1371,7 +1371,7 @@ components:
         seconds: {type: number}
     TemplateData:
       type: object
-      required: [receiver, status, alerts, notification_reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL]
+      required: [receiver, status, alerts, notification_reason, groupLabels, commonLabels, commonAnnotations, routeLabels, externalURL, groupKey]
       properties:
         receiver: {type: string}
         status: {type: string}
@@ -1394,6 +1394,7 @@ components:
         commonAnnotations: {$ref: "#/components/schemas/Labels"}
         routeLabels: {$ref: "#/components/schemas/Labels"}
         externalURL: {type: string}
+        groupKey: {type: string}
     GroupEvaluations:
       type: object
       required: [name, file, interval, iterations, rules]

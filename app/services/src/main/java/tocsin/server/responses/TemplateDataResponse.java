@@ -14,7 +14,8 @@ public record TemplateDataResponse(
     Map<String, String> commonLabels,
     Map<String, String> commonAnnotations,
     Map<String, String> routeLabels,
-    @JsonProperty("externalURL") String externalUrl) {
+    @JsonProperty("externalURL") String externalUrl,
+    String groupKey) {
   public record Alert(
       String status,
       Map<String, String> labels,

@@ -20,7 +20,7 @@ class QuietMistakesTest {
           slack_configs:
             - api_url: http://127.0.0.1:1/
               channel: "#alerts"
-              title: '{{ if eq .Status "firing" }}{{ .CommonLabels.x }}{{ else }}{{ .Receiver }}{{ end }}'
+              title: '{{ if eq .Status "firing" }}{{ .CommonLabels.x }}{{ else }}{{ .Receiver }}{{ end }} {{ .GroupKey }}'
               text: '{{ range .Alerts }}{{ .Annotations.y }}{{ $.ExternalURL }}{{ end }}{{ index .Alerts 5 }}'
       time_intervals:
         - name: night
@@ -46,6 +46,7 @@ class QuietMistakesTest {
           """
           .CommonLabels. | .Labels.     | 7  | write .CommonLabels
           .Receiver      | .Reciever    | 7  | write .Receiver
+          .GroupKey      | .Groupkey    | 7  | write .GroupKey
           "firing"       | "Firing"     | 7  | write "firing"
           .Annotations.  | .Annotation. | 8  | write .Annotations
           $.ExternalURL  | .ExternalURL | 8  | write $.ExternalURL

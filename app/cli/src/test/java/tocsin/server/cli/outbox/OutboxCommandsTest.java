@@ -131,10 +131,10 @@ class OutboxCommandsTest {
                     "template",
                     "render",
                     glob,
-                    "--template.text={{ .Status }} {{ .GroupLabels.alertname" + " }}",
+                    "--template.text={{ .Status }} {{ .GroupLabels.alertname }} {{ .GroupKey }}",
                     "--template.group=" + GROUP)
                 .out())
-        .isEqualTo("firing Down");
+        .isEqualTo("firing Down " + GROUP);
     assertThat(run("template", "render", glob, "--template.text=x", "--template.group=y").err())
         .contains("unknown group");
   }

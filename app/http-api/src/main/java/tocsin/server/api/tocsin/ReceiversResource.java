@@ -173,7 +173,8 @@ public final class ReceiversResource {
             facts.commonLabels().toMap(),
             facts.commonAnnotations().toMap(),
             facts.routeLabels().toMap(),
-            facts.externalUrl()));
+            facts.externalUrl(),
+            facts.groupKey()));
   }
 
   private static TemplateDataResponse.Alert alert(AlertFacts alert) {
