@@ -14,6 +14,7 @@ import tocsin.http.Secret;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.LinkRule;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
@@ -44,6 +45,7 @@ record Discord(
   private static final TextLimit MESSAGE = new TextLimit(4096, Unit.CHARACTERS);
   private static final TextLimit CONTENT = new TextLimit(2000, Unit.CHARACTERS);
   private static final int USERNAME_RUNES = 80;
+  private static final LinkRule AVATAR = LinkRule.of("(?i)https?://.+", "an absolute HTTP URL");
   private static final Pattern FROM_VERSION_8 = Pattern.compile("/v([89]|\\d{2,})/");
   private static final int RED = 0x992D22;
   private static final int GREEN = 0x2ECC71;
@@ -106,8 +108,8 @@ record Discord(
         new JsonObject()
             .with("content", render.fit(render.text(content), CONTENT, Markup.CHAT))
             .with("embeds", List.of(embed.map()))
-            .some("username", Cut.toRunes(username, USERNAME_RUNES))
-            .some("avatar_url", avatarUrl)
+            .some("username", Cut.toRunes(username.strip(), USERNAME_RUNES))
+            .some("avatar_url", AVATAR.apply("avatar_url", avatarUrl, render))
             .bytes();
     // Without this parameter, Discord reports success before it has saved the message.
     URI webhook = Urls.withDefault(Urls.of(url), "wait", "true");

@@ -105,7 +105,7 @@ record Mattermost(HttpSender sender, Secret url, Post post) implements Previewab
             .some("icon_url", render.text(post.iconUrl()))
             .some("icon_emoji", render.text(post.iconEmoji()))
             .some("attachments", attachments)
-            .some("type", render.text(post.type()));
+            .some("type", render.text(post.type()).strip());
     String card = render.fit(render.text(post.card()), ATTACHMENT_TEXT, Markup.CHAT);
     if (!card.isEmpty()) {
       object.with("props", Map.of("card", card));

@@ -270,7 +270,12 @@ record Opsgenie(
               .some("username", render.exact(each.username()).strip())
               .some("type", type)
               .map();
-      if (!Set.of("type").containsAll(responder.keySet())) {
+      if (Set.of("type").containsAll(responder.keySet())) {
+        continue;
+      }
+      if (type.isEmpty()) {
+        render.report(Cause.REJECTED_RECIPIENT, "a responder has no type: " + responder);
+      } else {
         all.add(responder);
       }
     }
@@ -279,6 +284,6 @@ record Opsgenie(
 
   /// Splits at commas. As in Alertmanager, spaces around them are kept.
   private static List<String> list(String text) {
-    return Stream.of(text.strip().split(",")).filter(part -> !part.isEmpty()).toList();
+    return Stream.of(text.strip().split(",")).filter(part -> !part.isBlank()).toList();
   }
 }

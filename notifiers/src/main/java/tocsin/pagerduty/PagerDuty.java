@@ -102,15 +102,19 @@ record PagerDuty(
               render));
     }
     Secret routing = target.routingKey().orElse(Secret.of(""));
-    return classify(
-        false,
-        post(
-            target.url(),
-            v2Event(render, key(routing, "routing", render), key, action)
-                .with("payload", payload(render, summary).map()),
-            details,
-            "payload",
-            render));
+    JsonObject object =
+        v2Event(render, key(routing, "routing", render), key, action)
+            .with("payload", payload(render, summary).map());
+    HttpResponse response = post(target.url(), object, details, "payload", render);
+    // PagerDuty does not publish its rules for links and images, so only its response can tell.
+    if (response.status() == 400 && object.map().keySet().removeAll(Set.of("links", "images"))) {
+      String error = details(response);
+      response = post(target.url(), object, details, "payload", render);
+      if (response.isSuccess()) {
+        render.report(Cause.INVALID_CONTENT, "event sent without links and images: " + error);
+      }
+    }
+    return classify(false, response);
   }
 
   @Override
@@ -153,7 +157,7 @@ record PagerDuty(
   private JsonObject v2Event(Renderer render, String routing, String key, String action) {
     var images = new ArrayList<Object>();
     for (Image image : event.images()) {
-      String src = render.text(image.src());
+      String src = render.text(image.src()).strip();
       if (!src.isEmpty()) {
         images.add(
             new JsonObject()
@@ -165,7 +169,7 @@ record PagerDuty(
     }
     var links = new ArrayList<Object>();
     for (Link link : event.links()) {
-      String href = render.text(link.href());
+      String href = render.text(link.href()).strip();
       if (!href.isEmpty()) {
         links.add(new JsonObject().with("href", href).with("text", render.text(link.text())).map());
       }

@@ -12,8 +12,10 @@ import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
 import tocsin.http.Secret;
 import tocsin.integration.Cut;
+import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
+import tocsin.integration.LinkRule;
 import tocsin.integration.Markup;
 import tocsin.integration.MessageField;
 import tocsin.integration.Renderer;
@@ -38,6 +40,11 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
 
   /// The server's default for the longest message.
   private static final TextLimit MESSAGE = new TextLimit(5_000, Unit.UTF16);
+
+  private static final LinkRule LINK =
+      LinkRule.of("(https?://|data:|/file-upload/).+", "an absolute HTTP URL");
+  private static final LinkRule AVATAR =
+      LinkRule.of("(https?://|data:|/(?!/)|[^:/]+/).+", "an HTTP URL or a path");
 
   /// The templates of the destination and the message.
   record MessageTemplates(
@@ -84,7 +91,7 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
             .some("channel", channel)
             .some("text", render.fit(render.text(texts.messageText()), MESSAGE))
             .some("emoji", render.text(texts.emoji()))
-            .some("avatar", render.text(texts.iconUrl()))
+            .some("avatar", AVATAR.apply("icon_url", render.text(texts.iconUrl()), render))
             .with("attachments", List.of(attachment(render)))
             .bytes();
     var headers =
@@ -98,40 +105,64 @@ record RocketChat(HttpSender sender, URI api, Secret token, Secret tokenId, Mess
   }
 
   private Map<String, @Nullable Object> attachment(Renderer render) {
-    var fields = new ArrayList<Object>();
-    for (Field field : texts.fields()) {
-      fields.add(
-          new JsonObject()
-              .with("short", field.isShort())
-              .with("title", render.text(field.title()))
-              .with("value", render.text(field.value()))
-              .map());
-    }
-    var actions = new ArrayList<Object>();
-    for (Action action : texts.actions()) {
-      actions.add(
-          new JsonObject()
-              .with("type", "button")
-              .with("text", render.text(action.text()))
-              .with("url", render.text(action.url()))
-              .with("is_webview", false)
-              .with("msg", render.text(action.message()))
-              .with("msg_in_chat_window", false)
-              .map());
-    }
+    List<Object> fields = fields(render);
     String text = render.fit(render.text(texts.text()), TEXT);
     String title =
         fields.isEmpty() ? render.title(texts.title(), text) : render.text(texts.title());
     return new JsonObject()
         .some("title", Cut.toRunes(title, TITLE_RUNES))
-        .some("title_link", render.text(texts.titleLink()))
+        .some("title_link", LINK.apply("title_link", render.text(texts.titleLink()), render))
         .some("text", text)
-        .some("image_url", render.text(texts.imageUrl()))
-        .some("thumb_url", render.text(texts.thumbUrl()))
+        .some("image_url", LINK.apply("image_url", render.text(texts.imageUrl()), render))
+        .some("thumb_url", LINK.apply("thumb_url", render.text(texts.thumbUrl()), render))
         .some("color", render.text(texts.color()))
         .some("fields", fields)
-        .some("actions", actions)
+        .some("actions", actions(render))
         .map();
+  }
+
+  /// Rocket.Chat refuses the whole message for a field that lacks its title or its value.
+  private List<Object> fields(Renderer render) {
+    var fields = new ArrayList<Object>();
+    for (Field field : texts.fields()) {
+      String title = render.text(field.title());
+      String value = render.text(field.value());
+      if (value.isEmpty()) {
+        continue;
+      }
+      if (title.isEmpty()) {
+        render.report(Cause.EMPTY_FIELD, "a field was left out, because its title is empty");
+        continue;
+      }
+      fields.add(
+          new JsonObject()
+              .with("short", field.isShort())
+              .with("title", title)
+              .with("value", value)
+              .map());
+    }
+    return fields;
+  }
+
+  /// A button with neither a link nor a message would do nothing, and is left out.
+  private List<Object> actions(Renderer render) {
+    var actions = new ArrayList<Object>();
+    for (Action action : texts.actions()) {
+      String url = LINK.apply("actions.url", render.text(action.url()), render);
+      String message = render.text(action.message());
+      if (!url.isEmpty() || !message.isBlank()) {
+        actions.add(
+            new JsonObject()
+                .with("type", "button")
+                .some("text", render.text(action.text()))
+                .some("url", url)
+                .with("is_webview", false)
+                .some("msg", message)
+                .with("msg_in_chat_window", false)
+                .map());
+      }
+    }
+    return actions;
   }
 
   private static SendResult classify(String before, HttpResponse response) throws IOException {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.integration.Degradation.Cause;
 import tocsin.integration.Json;
+import tocsin.integration.LinkRule;
 import tocsin.integration.Renderer;
 import tocsin.integration.TextLimit;
 import tocsin.integration.TextLimit.Unit;
@@ -16,7 +17,9 @@ import tocsin.integration.TextLimit.Unit;
 /// message for one text that is too long or empty.
 record BlockLimits(Renderer render) {
   static final int MAX_BLOCKS = 50;
-  private static final int MAX_URL = 3_000;
+  private static final LinkRule URL =
+      LinkRule.of(
+          "(?!.{3001})[a-zA-Z][\\w+.-]*:\\S+", "an absolute URL of at most 3000 characters");
   private static final int MAX_TEXT = 3_000;
 
   /// Lengths by field, or by the type of an object and its field.
@@ -82,7 +85,7 @@ record BlockLimits(Renderer render) {
       case Double number when number.isInfinite() -> Optional.empty();
       case String text when text.isEmpty() -> Optional.empty();
       case String text ->
-          key.endsWith("url") ? url(text.strip(), key) : Optional.of(shorten(text, key, max));
+          key.endsWith("url") ? url(text, key) : Optional.of(shorten(text, key, max));
       case Map<?, ?> map -> object(Json.object(map), key, max);
       case List<?> list ->
           Optional.of(list.stream().flatMap(item -> value(item, key, max).stream()).toList())
@@ -92,16 +95,7 @@ record BlockLimits(Renderer render) {
   }
 
   private Optional<String> url(String text, String key) {
-    String url = text.replace(" ", "%20");
-    if (url.length() <= MAX_URL && url.matches("[a-zA-Z][\\w+.-]*:\\S+")) {
-      return Optional.of(url);
-    }
-    if (!url.isEmpty()) {
-      render.report(
-          Cause.INVALID_CONTENT,
-          "blocks: " + key + " is not an absolute URL of at most " + MAX_URL + " characters");
-    }
-    return Optional.empty();
+    return Optional.of(URL.apply("blocks: " + key, text, render)).filter(url -> !url.isEmpty());
   }
 
   private String shorten(String text, String key, int max) {

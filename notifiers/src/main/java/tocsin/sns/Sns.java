@@ -127,8 +127,8 @@ final class Sns implements Previewable {
     for (Map.Entry<String, String> each : texts.attributes().entrySet()) {
       attributes.put(render.text(each.getKey()), render.text(each.getValue()));
     }
-    // SNS rejects an attribute with an empty name or value.
-    attributes.entrySet().removeIf(each -> each.getKey().isEmpty() || each.getValue().isEmpty());
+    // SNS rejects an attribute with a blank name or an empty value.
+    attributes.entrySet().removeIf(each -> each.getKey().isBlank() || each.getValue().isEmpty());
     String message = render.required(texts.message());
     String cut =
         render.fit(

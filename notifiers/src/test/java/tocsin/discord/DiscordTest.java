@@ -19,7 +19,9 @@ final class DiscordTest {
     return Fixtures.read(
         new DiscordKind(),
         Map.of(),
-        "{webhook_url: '" + url + "/secret-token', content: c, username: u, avatar_url: a}");
+        "{webhook_url: '"
+            + url
+            + "/secret-token', content: c, username: u, avatar_url: 'http://a'}");
   }
 
   private static Sink.Reply success() {
@@ -36,7 +38,7 @@ final class DiscordTest {
                   """
                   {"content":"c","embeds":[{"title":"<discord.default.title>",
                    "description":"<discord.default.message>","color":10038562}],
-                   "username":"u","avatar_url":"a"}
+                   "username":"u","avatar_url":"http://a"}
                   """));
     }
   }
@@ -84,7 +86,7 @@ final class DiscordTest {
                   """
                   {"content":"c","embeds":[{"title":"<discord.default.title>",
                    "description":"<discord.default.message>","color":3066993}],
-                   "username":"u","avatar_url":"a"}
+                   "username":"u","avatar_url":"http://a"}
                   """));
     }
   }

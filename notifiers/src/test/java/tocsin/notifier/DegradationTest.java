@@ -32,6 +32,8 @@ final class DegradationTest {
   private static final String BROKEN = "'{{ template \"missing\" . }}'";
   private static final String DESCRIPTIONS =
       "'{{ range .Alerts }}{{ .Annotations.description }}{{ end }}'";
+  private static final String EMPTY = "'{{ .CommonAnnotations.absent }}'";
+  private static final String BLANK = "' {{ .CommonAnnotations.absent }} '";
   private static final Notification ONE = Fixtures.group(1, "disk is full");
   private Defaults defaults;
 
@@ -47,6 +49,12 @@ final class DegradationTest {
           .flatMap(request -> values(request, name))
           .filter(value -> !value.isEmpty())
           .reduce("", (_, last) -> last);
+    }
+
+    /// The body of the request that was delivered.
+    String body() {
+      assertThat(result).isInstanceOf(Delivered.class);
+      return requests.getLast().body();
     }
 
     private static Stream<String> values(Sink.Request request, String name) {
@@ -264,6 +272,87 @@ final class DegradationTest {
             Sink.json(400, "{\"errors\":{\"priority\":\"invalid\"}}"));
     assertThat(sent.result()).isInstanceOf(Delivered.class);
     assertThat(sent.requests().getLast().body()).contains("summary").doesNotContain("priority");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "discord,avatar_url,avatar_url,cdn.example/a.png",
+    "rocketchat,icon_url,avatar,ftp://cdn.example/a.png",
+    "rocketchat,image_url,image_url,/a.png",
+    "rocketchat,thumb_url,thumb_url,none",
+    "rocketchat,title_link,title_link,wiki.example/disk"
+  })
+  void aLinkThatTheProviderWouldRefuseIsLeftOut(
+      String name, String field, String sentAs, String url) throws Exception {
+    Sent invalid = send(name, field, url, ONE);
+    assertThat(invalid.body()).doesNotContain(sentAs);
+    assertThat(invalid.reported()).startsWith("invalid_content: " + field + " is not");
+
+    Sent blank = send(name, field, "' '", ONE);
+    assertThat(blank.body()).doesNotContain(sentAs);
+    assertThat(blank.reported()).isEmpty();
+
+    assertThat(send(name, field, "' https://my_host/a b '", ONE).field(sentAs))
+        .isEqualTo("https://my_host/a%20b");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "discord|username|VALUE|username",
+        "mattermost|type|VALUE|type",
+        "pagerduty|images|[{src: VALUE, alt: Graph}]|images",
+        "pagerduty|links|[{href: VALUE, text: Runbook}]|links",
+        "rocketchat|actions|[{text: Runbook, url: VALUE}]|actions",
+        "rocketchat|actions|[{text: Ack, url: VALUE, msg: ack}]|url",
+        "sns|attributes|{VALUE: x}|MessageAttributes"
+      })
+  void anOptionalPartThatIsBlankIsLeftOut(String name, String field, String part, String sentAs)
+      throws Exception {
+    // Discord's user name is no template.
+    for (String value : name.equals("discord") ? List.of("' '") : List.of(EMPTY, BLANK)) {
+      Sent sent = send(name, field, part.replace("VALUE", value), ONE);
+      assertThat(sent.body()).doesNotContain(sentAs + "\":", sentAs + ".entry");
+      assertThat(sent.reported()).isEmpty();
+    }
+  }
+
+  @Test
+  void rocketChatGetsOnlyCompleteFieldsAndButtons() throws Exception {
+    String fields = "[{title: a, value: %s}, {title: %s, value: b}, {title: c, value: d}]";
+    Sent sent = send("rocketchat", "fields", fields.formatted(EMPTY, EMPTY), ONE);
+    assertThat(sent.field("fields")).isEqualTo("[{short=false, title=c, value=d}]");
+    assertThat(sent.field("title_link")).startsWith("http://am.example:9093/");
+    assertThat(sent.reported()).startsWith("empty_field: a field was left out");
+
+    sent = send("rocketchat", "actions", "[{text: a, url: wiki/a}, {text: b, msg: ack}]", ONE);
+    assertThat(sent.field("actions"))
+        .isEqualTo("[{type=button, text=b, is_webview=false, msg=ack, msg_in_chat_window=false}]");
+    assertThat(sent.reported()).startsWith("invalid_content: actions.url");
+  }
+
+  @Test
+  void opsgenieGetsNoBlankTagOrIncompleteResponder() throws Exception {
+    assertThat(send("opsgenie", "tags", "'a, {{ .CommonLabels.absent }},b'", ONE).field("tags"))
+        .isEqualTo("[a, b]");
+    String responders = "[{name: 'a, ,b', type: teams}, {name: c, type: " + EMPTY + "}]";
+    Sent sent = send("opsgenie", "responders", responders, ONE);
+    assertThat(sent.field("responders")).isEqualTo("[{name=a, type=team}, {name=b, type=team}]");
+    assertThat(sent.reported()).isEqualTo("rejected_recipient: a responder has no type: {name=c}");
+  }
+
+  @Test
+  void pagerDutyGetsTheEventWithoutLinksThatItRefuses() throws Exception {
+    Sink.Reply refusal = Sink.json(400, "{\"message\":\"Event object is invalid\"}");
+    Sent sent = send("pagerduty", "links", "[{href: wiki}]", ONE, refusal);
+    assertThat(sent.body()).contains("custom_details").doesNotContain("links");
+    assertThat(sent.reported()).endsWith("without links and images: Event object is invalid");
+
+    Sent refused = send("pagerduty", "images", "[{src: graph}]", ONE, refusal, refusal);
+    assertThat(refused.result()).isNotInstanceOf(Delivered.class);
+    assertThat(refused.requests()).hasSize(2);
+    assertThat(refused.reported()).isEmpty();
   }
 
   @Test

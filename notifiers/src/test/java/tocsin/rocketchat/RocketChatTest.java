@@ -21,7 +21,8 @@ final class RocketChatTest {
             + url
             + "/', token: secret-token, token_id: id, channel: '#ops', color: red, "
             + "fields: [{title: a, value: b}], short_fields: true, "
-            + "actions: [{type: x, text: t, url: u, msg: m}]}");
+            + "icon_url: /avatar/bot, title_link: 'http://t', "
+            + "actions: [{type: x, text: t, url: 'http://u', msg: m}]}");
   }
 
   private static Sink.Reply success() {
@@ -37,11 +38,11 @@ final class RocketChatTest {
               Json.object(
                   """
                   {"channel":"#ops","emoji":"<rocketchat.default.emoji>",
-                   "avatar":"<rocketchat.default.iconurl>","attachments":[{
-                   "title":"<rocketchat.default.title>","title_link":"<rocketchat.default.titlelink>",
+                   "avatar":"/avatar/bot","attachments":[{
+                   "title":"<rocketchat.default.title>","title_link":"http://t",
                    "text":"<rocketchat.default.text>","color":"red",
                    "fields":[{"short":true,"title":"a","value":"b"}],
-                   "actions":[{"type":"button","text":"t","url":"u","is_webview":false,"msg":"m",
+                   "actions":[{"type":"button","text":"t","url":"http://u","is_webview":false,"msg":"m",
                    "msg_in_chat_window":false}]}]}
                   """));
     }
