@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.http.HttpSender.Request;
@@ -49,6 +50,8 @@ record Telegram(
   private static final Room HTML_ROOM = Room.ofChat(TelegramFormat::fitsAsHtml);
   private static final Room PLAIN_ROOM = Room.ofChat(TelegramFormat::fitsAsPlain);
 
+  private static final String NEW_ID = "the group has a new ID, so set chat_id to ";
+
   /// Errors that sending the message as plain text avoids.
   private static final Pattern CONTENT_ERROR =
       Pattern.compile(
@@ -64,9 +67,9 @@ record Telegram(
       return sendLayout(drawn.get(), request, render);
     }
     String text = text(render);
-    HttpResponse response = post(fit(text, render), parseMode);
+    HttpResponse response = post(fit(text, render), parseMode, render);
     if (!parseMode.isEmpty() && refusesMarkup(response, render)) {
-      response = post(render.fit(visible(text), MESSAGE), "");
+      response = post(render.fit(visible(text), MESSAGE), "", render);
     }
     return classify(response);
   }
@@ -75,12 +78,13 @@ record Telegram(
   private SendResult sendLayout(Layout drawn, SendRequest request, Renderer render)
       throws IOException, InterruptedException {
     if (!parseMode.isEmpty()) {
-      HttpResponse response = post(TelegramFormat.html(drawn.compose(request, HTML_ROOM)), "HTML");
+      HttpResponse response =
+          post(TelegramFormat.html(drawn.compose(request, HTML_ROOM)), "HTML", render);
       if (!refusesMarkup(response, render)) {
         return classify(response);
       }
     }
-    return classify(post(TelegramFormat.plain(drawn.compose(request, PLAIN_ROOM)), ""));
+    return classify(post(TelegramFormat.plain(drawn.compose(request, PLAIN_ROOM)), "", render));
   }
 
   @Override
@@ -126,18 +130,40 @@ record Telegram(
     return isRefused;
   }
 
-  private HttpResponse post(String text, String mode) throws IOException, InterruptedException {
-    byte[] body =
+  /// A group that becomes a supergroup gets a new ID, which Telegram names in its refusal. That ID
+  /// is followed once. The topic may have been set for the supergroup or may be stale, so it is
+  /// left out only if Telegram does not find it there.
+  private HttpResponse post(String text, String mode, Renderer render)
+      throws IOException, InterruptedException {
+    JsonObject body =
         new JsonObject()
             .with("chat_id", chat.reveal())
             .with("text", text)
             .some("parse_mode", mode)
             .with("disable_web_page_preview", "true")
             .some("disable_notification", quiet ? "true" : "")
-            .some("message_thread_id", thread == 0 ? "" : String.valueOf(thread))
-            .bytes();
+            .some("message_thread_id", thread == 0 ? "" : String.valueOf(thread));
+    HttpResponse response = post(body);
+    if (!(parameter(response, "migrate_to_chat_id") instanceof Long supergroup)) {
+      return response;
+    }
+    render.report(Cause.REJECTED_RECIPIENT, NEW_ID + supergroup);
+    response = post(body.with("chat_id", supergroup.toString()));
+    if (thread != 0 && response.status() == 400 && response.body().contains("thread not found")) {
+      render.report(Cause.REJECTED_RECIPIENT, "message_thread_id is no topic of the new group");
+      body.map().remove("message_thread_id");
+      return post(body);
+    }
+    return response;
+  }
+
+  private HttpResponse post(JsonObject body) throws IOException, InterruptedException {
     URI url = Urls.below(api, "bot" + token.reveal().strip() + "/sendMessage");
-    return sender.send(Request.json(url, body, timeout));
+    return sender.send(Request.json(url, body.bytes(), timeout));
+  }
+
+  private static @Nullable Object parameter(HttpResponse response, String name) {
+    return Json.object(Json.object(response.body()).get("parameters")).get(name);
   }
 
   private Markup markup() {
@@ -164,7 +190,7 @@ record Telegram(
       return SendResults.unreadable("unexpected response from Telegram: " + details);
     }
     if (Json.object(reply.get("parameters")).get("migrate_to_chat_id") instanceof Long chat) {
-      details += "; the group has a new ID, so set chat_id to " + chat;
+      details += "; " + NEW_ID + chat;
     }
     return SendResults.judge(response, details.isEmpty() ? response.body() : details, "");
   }

@@ -79,6 +79,54 @@ final class TelegramTest {
           .isInstanceOfSatisfying(
               Refused.class,
               refused -> assertThat(refused.cause()).endsWith("set chat_id to -1001234567890"));
+      assertThat(sink.requests()).hasSize(2);
+    }
+  }
+
+  private static Sink.Reply upgraded() {
+    return Sink.json(400, "{\"ok\":false,\"parameters\":{\"migrate_to_chat_id\":-1001000000042}}");
+  }
+
+  private static Sink.Reply refusal(String description) {
+    return Sink.json(400, "{\"ok\":false,\"description\":\"Bad Request: " + description + "\"}");
+  }
+
+  /// Sends a message, which must be delivered, and returns what was reported.
+  private static String deliver(Sink sink) throws InterruptedException {
+    Notifier notifier = notifier(sink.url());
+    assertThat(notifier.send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
+        .isInstanceOf(SendResult.Delivered.class);
+    return Fixtures.degradations(notifier);
+  }
+
+  @Test
+  void aMessageFollowsAnUpgradedGroup() throws InterruptedException {
+    try (var sink = new Sink(upgraded(), success())) {
+      assertThat(deliver(sink))
+          .isEqualTo(
+              "rejected_recipient: the group has a new ID, so set chat_id to -1001000000042");
+      assertThat(sink.requests().getLast().body())
+          .isEqualTo(sink.requests().getFirst().body().replace("-123", "-1001000000042"));
+    }
+  }
+
+  @Test
+  void aTopicThatTheUpgradedGroupLacksIsLeftOut() throws InterruptedException {
+    try (var sink = new Sink(upgraded(), refusal("message thread not found"), success())) {
+      assertThat(deliver(sink)).contains("set chat_id", "message_thread_id");
+      assertThat(sink.requests().getLast().json())
+          .containsEntry("chat_id", "-1001000000042")
+          .doesNotContainKey("message_thread_id");
+    }
+  }
+
+  @Test
+  void plainTextFollowsAnUpgradedGroupToo() throws InterruptedException {
+    try (var sink = new Sink(upgraded(), refusal("can't parse entities"), upgraded(), success())) {
+      assertThat(deliver(sink)).contains("set chat_id", "plain text");
+      assertThat(sink.requests().getLast().json())
+          .containsEntry("chat_id", "-1001000000042")
+          .doesNotContainKey("parse_mode");
     }
   }
 
