@@ -30,6 +30,10 @@ record Issue(String id, String key, boolean done) {
     return key.isEmpty() ? Map.of() : Map.of(ID, id, KEY, key);
   }
 
+  boolean isSame(Optional<Issue> other) {
+    return other.filter(known -> known.key().equals(key)).isPresent();
+  }
+
   String path() {
     return "/issue/" + Urls.segment(key);
   }

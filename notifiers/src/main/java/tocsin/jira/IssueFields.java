@@ -1,10 +1,13 @@
 package tocsin.jira;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tocsin.integration.Cut;
 import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
@@ -21,8 +24,14 @@ record IssueFields(JiraSettings settings, Renderer render) {
   /// The limit of a document includes its JSON structure.
   private static final TextLimit DOCUMENT_TEXT = new TextLimit(32_500, Unit.JSON_BYTES);
 
-  /// The fields for creating or updating the issue that has `groupLabel`.
-  JsonObject build(String groupLabel, boolean update) throws WordingException {
+  /// The content of an issue.
+  ///
+  /// @param fields all but the labels; a request removes those that it does not write
+  /// @param labels never empty, because the group's label is among them
+  record Rendered(Map<String, @Nullable Object> fields, List<String> labels) {}
+
+  /// The content for creating or updating the issue that has `groupLabel`.
+  Rendered build(String groupLabel, boolean update) throws WordingException {
     var fields =
         new JsonObject()
             .with("project", Map.of("key", render.exact(settings.project()).strip()))
@@ -33,7 +42,6 @@ record IssueFields(JiraSettings settings, Renderer render) {
     if (!update || settings.description().updates()) {
       fields.with("description", description(render.text(settings.description().field())));
     }
-    fields.with("labels", labels(groupLabel));
     String priority = render.text(settings.priority()).strip();
     if (!priority.isEmpty()) {
       fields.with("priority", Map.of("name", priority));
@@ -42,17 +50,21 @@ record IssueFields(JiraSettings settings, Renderer render) {
         .fields()
         .renderFields(render, Set.of("project", "issuetype", "security"))
         .forEach(fields::with);
-    return fields;
+    Object labels = fields.map().remove("labels");
+    List<?> further = labels instanceof List<?> list ? list : Collections.singletonList(labels);
+    return new Rendered(fields.map(), labels(further, groupLabel));
   }
 
   /// Jira rejects labels that are empty or contain white space.
-  private List<String> labels(String groupLabel) {
+  ///
+  /// @param further the labels in the `fields` setting
+  private List<String> labels(List<?> further, String groupLabel) {
     Stream<String> configured =
-        settings.labels().stream()
-            .map(template -> Cut.toOneLine(render.text(template)).strip().replace(' ', '_'))
+        Stream.concat(settings.labels().stream().map(render::text), further.stream())
+            .map(label -> Cut.toOneLine(Objects.toString(label, "")).strip().replace(' ', '_'))
             .filter(label -> !label.isEmpty())
             .map(LINE::cut);
-    return Stream.concat(configured, Stream.of(groupLabel)).sorted().toList();
+    return Stream.concat(configured, Stream.of(groupLabel)).distinct().sorted().toList();
   }
 
   /// API v3 requires Atlassian Document Format. A template can produce a document; other text

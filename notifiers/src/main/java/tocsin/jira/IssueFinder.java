@@ -23,20 +23,15 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
     var issues = new ArrayList<Issue>();
     for (Issue found : search(project, remembered)) {
       // A group that fires again remembers nothing, so the search was not reconciled.
-      boolean doubtful =
-          settings.isCloud() && notification.isFiring() && !isSame(found, remembered);
+      boolean doubtful = settings.isCloud() && notification.isFiring() && !found.isSame(remembered);
       (doubtful ? read(found) : Optional.of(found))
           .filter(issue -> !issue.done() || mayReopen())
           .ifPresent(issues::add);
     }
-    if (remembered.isPresent() && issues.stream().noneMatch(issue -> isSame(issue, remembered))) {
+    if (remembered.isPresent() && issues.stream().noneMatch(issue -> issue.isSame(remembered))) {
       read(remembered.get()).filter(issue -> !issue.done()).ifPresent(issues::addFirst);
     }
     return issues;
-  }
-
-  private static boolean isSame(Issue issue, Optional<Issue> other) {
-    return other.filter(known -> known.key().equals(issue.key())).isPresent();
   }
 
   private boolean mayReopen() {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.integration.Degradation.Cause;
@@ -14,6 +15,7 @@ import tocsin.integration.Json;
 import tocsin.integration.JsonObject;
 import tocsin.integration.Renderer;
 import tocsin.integration.WordingException;
+import tocsin.jira.IssueFields.Rendered;
 import tocsin.jira.JiraApi.AttemptFailedException;
 import tocsin.jira.JiraSettings.Transitions;
 import tocsin.layout.Preview;
@@ -59,16 +61,16 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
       if (!notification.isFiring()) {
         return new Delivered(Map.of(), "no issue to resolve");
       }
-      Issue created =
-          Issue.of(Json.object(write("POST", "/issue", fields.build(label, false), render).body()));
-      return new Delivered(created.receiverData(), "created " + created.key());
+      return create(fields.build(label, false), render);
     }
     Issue issue = issues.getFirst();
     Transitions transitions = settings.transitions();
     boolean reopens = notification.isFiring() && issue.done();
     boolean resolves = !notification.isFiring() && !transitions.resolve().isEmpty();
+    Rendered rendered = fields.build(label, true);
+    SentFields sent = SentFields.before(issue, notification.receiverData(), rendered);
     try {
-      write("PUT", issue.path(), fields.build(label, true), render);
+      sent = update(issue, rendered, sent, label, render);
     } catch (AttemptFailedException e) {
       // A workflow can forbid edits, as of closed issues, and still allow the transition.
       if (!(reopens || resolves) || !(e.delivery() instanceof Refused(_, String cause))) {
@@ -84,24 +86,49 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
         transition(open, transitions.resolve());
       }
     }
-    return new Delivered(issue.receiverData(), "updated " + issue.key());
+    return new Delivered(sent.receiverData(), "updated " + issue.key());
   }
 
   private JiraApi api() {
     return new JiraApi(sender, settings.api().toString());
   }
 
-  /// Writes an issue. If Jira rejects optional fields, repeats the request once without them.
-  private HttpResponse write(String method, String path, JsonObject fields, Renderer render)
+  private SendResult create(Rendered rendered, Renderer render)
       throws IOException, InterruptedException {
-    HttpResponse response =
-        api().exchange(method, path, Json.encode(Map.of("fields", fields.map())));
+    rendered.fields().put("labels", rendered.labels());
+    HttpResponse response = write("POST", "/issue", rendered.fields(), Map.of(), render);
+    rendered.fields().remove("labels");
+    Issue issue = Issue.of(Json.object(response.body()));
+    return new Delivered(SentFields.of(issue, rendered).receiverData(), "created " + issue.key());
+  }
+
+  /// Writes what has changed since `sent`, and returns the new state.
+  private SentFields update(
+      Issue issue, Rendered rendered, SentFields sent, String label, Renderer render)
+      throws IOException, InterruptedException {
+    rendered.fields().entrySet().removeIf(field -> sent.has(field.getKey(), field.getValue()));
+    Map<String, ?> edits = Map.of("labels", sent.labelEdits(rendered.labels(), label));
+    write("PUT", issue.path(), rendered.fields(), edits, render);
+    return sent.after(rendered);
+  }
+
+  /// Writes an issue. If Jira rejects optional fields, removes them from `fields` and repeats the
+  /// request once.
+  private HttpResponse write(
+      String method,
+      String path,
+      Map<String, @Nullable Object> fields,
+      Map<String, ?> edits,
+      Renderer render)
+      throws IOException, InterruptedException {
+    JsonObject body = new JsonObject().with("fields", fields).some("update", edits);
+    HttpResponse response = api().exchange(method, path, body.bytes());
     Map<String, Object> errors = Json.object(Json.object(response.body()).get("errors"));
     if (response.status() == 400
         && Collections.disjoint(errors.keySet(), ESSENTIAL)
-        && fields.map().keySet().removeAll(errors.keySet())) {
+        && fields.keySet().removeAll(errors.keySet())) {
       render.report(Cause.INVALID_CONTENT, "Jira rejected these fields: " + errors);
-      return api().call(method, path, Json.encode(Map.of("fields", fields.map())));
+      return api().call(method, path, body.bytes());
     }
     return JiraApi.requireSuccess(response);
   }

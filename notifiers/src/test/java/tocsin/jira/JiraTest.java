@@ -45,8 +45,20 @@ final class JiraTest {
     try (var sink = new Sink(NONE, Sink.json(201, "{\"id\":\"7\",\"key\":\"P-1\"}"))) {
       SendResult delivery =
           notifier(sink.url()).send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
-      assertThat(delivery)
-          .isEqualTo(new Delivered(Map.of("issueId", "7", "issueKey", "P-1"), "created P-1"));
+      assertThat(((Delivered) delivery).reply()).isEqualTo("created P-1");
+      assertThat(((Delivered) delivery).receiverData())
+          .containsEntry("issueId", "7")
+          .containsEntry("issueKey", "P-1")
+          .containsEntry("sentLabels", "ALERT{" + HASH + "} x")
+          .containsEntry("sentField.customfield_1", "a1fb50e6c86fae16")
+          .containsOnlyKeys(
+              "issueId",
+              "issueKey",
+              "sentLabels",
+              "sentField.project",
+              "sentField.issuetype",
+              "sentField.priority",
+              "sentField.customfield_1");
       assertThat(sink.requests().getFirst().target()).isEqualTo("/rest/api/2/search");
       assertThat(sink.requests().getFirst().json())
           .containsEntry(
