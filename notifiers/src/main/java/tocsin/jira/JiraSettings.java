@@ -3,6 +3,7 @@ package tocsin.jira;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 import tocsin.integration.MessageField;
 import tocsin.integration.Structured;
 import tocsin.net.WebUrl;
@@ -19,6 +20,9 @@ record JiraSettings(
     MessageField priority,
     Transitions transitions,
     Structured fields) {
+  /// Scoped tokens reach Jira Cloud only through a gateway, as `api.atlassian.com/ex/jira/ID`.
+  private static final Pattern GATEWAY = Pattern.compile("/ex/jira/[^/]+/rest/");
+
   /// Copies the labels.
   JiraSettings {
     labels = List.copyOf(labels);
@@ -39,7 +43,7 @@ record JiraSettings(
 
   /// The value of `api_type`.
   enum Flavour {
-    /// Detected from the host name.
+    /// Detected from the URL.
     AUTO,
     /// Jira Cloud.
     CLOUD,
@@ -51,7 +55,9 @@ record JiraSettings(
     return switch (flavour) {
       case CLOUD -> true;
       case DATACENTER -> false;
-      case AUTO -> WebUrl.host(api).orElse("").endsWith("atlassian.net");
+      case AUTO ->
+          WebUrl.host(api).orElse("").endsWith("atlassian.net")
+              || GATEWAY.matcher(api.getPath()).find();
     };
   }
 

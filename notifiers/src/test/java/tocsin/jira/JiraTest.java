@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
 import tocsin.integration.GroupHash;
@@ -162,6 +164,27 @@ final class JiraTest {
       assertThat(sink.requests().getFirst().target()).isEqualTo("/rest/api/3/search/jql");
       assertThat(sink.requests().getLast().body())
           .contains("\"description\":{\"type\":\"doc\",\"version\":1");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/ex/jira/1a2b/rest/api/2, auto, /ex/jira/1a2b/rest/api/3/search/jql, false",
+    "/ex/jira/1a2b/rest/api/3/, auto, /ex/jira/1a2b/rest/api/3/search/jql, true",
+    "/ex/jira/1a2b/rest/api/2, datacenter, /ex/jira/1a2b/rest/api/2/search, false",
+    "/ex/jira/rest/api/2, auto, /ex/jira/rest/api/2/search, false"
+  })
+  void theGatewayOfScopedTokensIsJiraCloud(
+      String path, String type, String search, boolean hasDocument) throws InterruptedException {
+    try (var sink = new Sink(NONE, Sink.json(201, "{}"))) {
+      Fixtures.read(
+              new JiraKind(),
+              Map.of("jira_api_url", sink.url() + path),
+              "{project: P, issue_type: Bug, api_type: " + type + "}")
+          .send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
+      assertThat(sink.requests().getFirst().target()).isEqualTo(search);
+      assertThat(Json.object(sink.requests().getLast().json().get("fields")).get("description"))
+          .isInstanceOf(hasDocument ? Map.class : String.class);
     }
   }
 
