@@ -54,8 +54,12 @@ import tocsin.server.migration.MutingScene.Span;
 final class OnlyListedDifferencesTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String WEBHOOK = "/api/tocsin/v1/shadow/webhook";
-  private static final Duration STEP = Duration.ofSeconds(15);
-  private static final Duration THIRD = STEP.dividedBy(3);
+  static final Duration STEP = Duration.ofSeconds(15);
+  static final Duration THIRD = STEP.dividedBy(3);
+  static final List<String> ALERTMANAGERS =
+      List.of(
+          System.getProperty("tocsin.alertmanager", "prometheus-alertmanager"),
+          System.getProperty("tocsin.alertmanager.current", "current-alertmanager"));
 
   /// A repeat is due at the second flush before the reload, and at the third after it. The interval
   /// counts from the end of a send, which may thus take two thirds of a step.
@@ -144,10 +148,7 @@ final class OnlyListedDifferencesTest {
   private void compareWithBoth(long seed, Consumer<Run> furtherChecks) throws Throwable {
     var runs = new ArrayList<Future<?>>();
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      for (String program :
-          List.of(
-              System.getProperty("tocsin.alertmanager", "prometheus-alertmanager"),
-              System.getProperty("tocsin.alertmanager.current", "current-alertmanager"))) {
+      for (String program : ALERTMANAGERS) {
         runs.add(
             threads.submit(() -> {
               Run run = run(program, seed);
@@ -233,6 +234,7 @@ final class OnlyListedDifferencesTest {
       for (Span silence : silences(scenes)) {
         real.send("POST", "/api/v2/silences", silence(silence, start));
       }
+      List<Span> alerts = scenes.stream().flatMap(scene -> scene.alerts.stream()).toList();
       for (int step = 0; step < MutingScene.STEPS; step++) {
         if (step == RELOAD) {
           Files.writeString(file, configuration(scenes, shadow, later, RELOADED_REPEAT));
@@ -240,7 +242,7 @@ final class OnlyListedDifferencesTest {
           // Alertmanager flushes every group as it reloads, and counts group_interval from then.
           post(at(start, step).plus(THIRD), "/-/reload", "", real);
         } else {
-          post(at(start, step), "/api/v2/alerts", changedAlerts(scenes, step, start), real, shadow);
+          post(at(start, step), "/api/v2/alerts", changedAlerts(alerts, step, start), real, shadow);
         }
       }
       sleepUntil(at(start, MutingScene.STEPS + 1));
@@ -274,8 +276,7 @@ final class OnlyListedDifferencesTest {
   }
 
   /// A request that runs into the next instant has changed the scene, so nothing can be compared.
-  private static void post(Instant time, String path, String body, Endpoint... programs)
-      throws Exception {
+  static void post(Instant time, String path, String body, Endpoint... programs) throws Exception {
     sleepUntil(time);
     for (Endpoint program : programs) {
       program.send("POST", path, body);
@@ -367,7 +368,7 @@ final class OnlyListedDifferencesTest {
         (Instant.now().plus(THIRD).getEpochSecond() / seconds + 1) * seconds);
   }
 
-  private static Instant at(Instant start, int step) {
+  static Instant at(Instant start, int step) {
     return start.plus(STEP.multipliedBy(step));
   }
 
@@ -375,7 +376,7 @@ final class OnlyListedDifferencesTest {
     return span.to() < MutingScene.STEPS ? at(start, span.to()) : start.plus(Duration.ofHours(1));
   }
 
-  private static void sleepUntil(Instant time) throws InterruptedException {
+  static void sleepUntil(Instant time) throws InterruptedException {
     Thread.sleep(Duration.between(Instant.now(), time));
   }
 
@@ -391,9 +392,9 @@ final class OnlyListedDifferencesTest {
     return silence.toString();
   }
 
-  private static String changedAlerts(List<MutingScene> scenes, int step, Instant start) {
+  static String changedAlerts(List<Span> spans, int step, Instant start) {
     var alerts = JSON.createArrayNode();
-    for (Span span : scenes.stream().flatMap(scene -> scene.alerts.stream()).toList()) {
+    for (Span span : spans) {
       if (span.from() == step || span.to() == step) {
         Instant end = span.to() == step ? at(start, step) : start.plus(Duration.ofHours(1));
         alerts
