@@ -383,7 +383,14 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     if (inDoubt.isPresent() && integration.sendResolved()) {
       store.recordUnsent(key, inDoubt.get().resolved(), pending.repeatInterval());
     }
-    store.leases().release(key, inDoubt.isPresent());
+    // A peer that took the lease between two parts would repeat the requests that were refused.
+    boolean continues =
+        inDoubt.isEmpty() && state.phase() instanceof DeliveryState.Queued && isSubstitute();
+    store.leases().release(key, inDoubt.isPresent(), continues);
+  }
+
+  private boolean isSubstitute() {
+    return plan instanceof Plan.Send send && send.isSubstitute();
   }
 
   /// Builds the notification, and passes it with the permit to the [SendExecutor], which calls
@@ -561,7 +568,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
   @Override
   public boolean mayBeDigested() {
     return !isDeferred()
-        && !(plan instanceof Plan.Send send && send.isSubstitute())
+        && !isSubstitute()
         && !integration.closesIncidents()
         && !integration.notifier().hasTemplatedTarget();
   }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
@@ -152,9 +153,6 @@ final class PendingNotification {
     Basis log = store.snapshot(key);
     Set<Fingerprint> open = log.open();
     Optional<OutboxEntry> entry = store.outbox().of(key);
-    entry
-        .filter(found -> found.state() == OutboxEntry.State.DROPPED)
-        .ifPresent(dropped -> due.removeIf(id -> isHeldAsEnded(dropped, id, now)));
     // An alert in doubt is sent again as firing, unless its resolution is already under way.
     Set<Fingerprint> resolving =
         entry.filter(OutboxEntry::isOpen).map(OutboxEntry::resolved).orElse(Set.of());
@@ -184,13 +182,14 @@ final class PendingNotification {
             store.escalations().acks()::ofAll);
     return plan(
         new PlanInput(
-            flushedAlerts(),
-            due,
-            this::latest,
-            filter::eligibility,
-            sent,
-            integration.closesIncidents(),
-            now),
+                flushedAlerts(),
+                due,
+                this::latest,
+                filter::eligibility,
+                sent,
+                integration.closesIncidents(),
+                now)
+            .without(entry.map(found -> droppedAndEnded(found, open, now)).orElse(Set.of())),
         integration,
         entry);
   }
@@ -242,12 +241,18 @@ final class PendingNotification {
         && entry.holds(log.due(selection), selection.at());
   }
 
-  private boolean isHeldAsEnded(OutboxEntry entry, Fingerprint id, Instant now) {
-    Alert alert = latest(id);
-    return alert != null
-        && alert.isResolved(now)
-        && entry.firing().contains(id)
-        && !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED);
+  /// The undelivered alerts of a dropped entry that have ended. No later notification has them.
+  private Set<Fingerprint> droppedAndEnded(OutboxEntry entry, Set<Fingerprint> open, Instant now) {
+    if (entry.state() != OutboxEntry.State.DROPPED) {
+      return Set.of();
+    }
+    return entry.firing().stream()
+        .filter(id -> !open.contains(id))
+        .flatMap(id -> Stream.ofNullable(latest(id)))
+        .filter(alert ->
+            alert.isResolved(now) && !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED))
+        .map(Alert::fingerprint)
+        .collect(Collectors.toSet());
   }
 
   Splitter splitter() {

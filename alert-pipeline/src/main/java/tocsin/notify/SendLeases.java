@@ -270,13 +270,15 @@ final class SendLeases {
   /// keeps peers waiting until the notification log entry reaches them.
   ///
   /// @param outcomeUnknown whether the receiver may have accepted the request
-  void release(LogKey key, boolean outcomeUnknown) {
+  /// @param continues whether another request follows at once. The lease then keeps its end, and
+  ///   only its alerts in doubt change
+  void release(LogKey key, boolean outcomeUnknown, boolean continues) {
     map.get(key)
         .filter(this::isOwn)
         .ifPresent(lease -> {
           Set<Fingerprint> inDoubt = outcomeUnknown ? lease.inDoubt() : inDoubt(key);
           inherited.put(key, inDoubt);
-          map.put(key, lease.released(loop.now(), inDoubt));
+          map.put(key, lease.released(continues ? lease.until() : loop.now(), inDoubt));
         });
   }
 

@@ -15,7 +15,7 @@
 /// | AcquiringLease | unconfirmed, or disk error | Sending; WaitingForPeers during a minority hold | count and record the reason |
 /// | Sending | renewal timer | Sending | renew the lease |
 /// | Sending | delivered | Recording | write the notification log |
-/// | Sending | failure, and the plan is now a substitute with fewer alerts | WaitingForPeers | store the entry, release the lease |
+/// | Sending | failure, and the plan is now a substitute with fewer alerts | WaitingForPeers | store the entry, keep the lease unless alerts are in doubt |
 /// | Sending | retryable failure or unknown outcome | BackingOff | store the entry, release the lease, keep alerts in doubt |
 /// | Sending | rejection, or failure after the deadline | DeadLettered; Idle if the deadline has passed and all alerts have resolved | store the dead letter, release the lease |
 /// | Recording | write finished | Idle; WaitingForPeers after a newer flush, a late alert or a substitute | clear the entry, report a failed write |

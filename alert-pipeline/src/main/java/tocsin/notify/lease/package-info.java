@@ -25,8 +25,9 @@
 /// - If it sends without all replies, it first raises its lease's epoch. A late peer's request for
 ///   the same flush then loses, and the reply stops that peer.
 ///
-/// A failed attempt releases the lease, because a peer may reach the receiver. After a success the
-/// lease expires by itself, which covers the replication of the log entry.
+/// A failed attempt releases the lease, because a peer may reach the receiver, unless a request
+/// with fewer alerts follows at once. After a success the lease expires by itself, which covers the
+/// replication of the log entry.
 ///
 /// Two members send the same notification only if each stops waiting for the other's reply. The
 /// timeouts differ, so that this is rare. They are checked every 250 ms, and a stall of the

@@ -25,6 +25,9 @@ public record PlanInput(
     Instant now) {
   /// A copy in which these alerts are not meant for the receiver.
   public PlanInput without(Set<Fingerprint> ids) {
+    if (ids.isEmpty()) {
+      return this;
+    }
     return new PlanInput(
         flushed,
         due,

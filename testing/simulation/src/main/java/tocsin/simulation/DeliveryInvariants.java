@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import tocsin.notify.Notification;
 import tocsin.notify.SendResult;
 import tocsin.simulation.RandomRouting.Endpoint;
@@ -198,18 +199,25 @@ final class DeliveryInvariants {
     }
   }
 
-  /// Checks completeness, after all alerts have resolved and the dead letters have been retried.
-  void checkDelivered() {
+  /// Checks that these alerts have reached their endpoints, if they were due and are not muted.
+  void checkAnnounced(Predicate<Episode> which) {
     List<Request> accepted = requests.stream().filter(Request::accepted).toList();
     due.forEach((alert, endpoints) -> {
       for (Endpoint endpoint : endpoints) {
-        if (!isMuted(alert)
+        if (which.test(alert)
+            && !isMuted(alert)
             && accepted.stream()
                 .noneMatch(each -> each.endpoint().equals(endpoint) && announces(each, alert))) {
           violated(Invariant.FIRING_DELIVERED, alert, endpoint);
         }
       }
     });
+  }
+
+  /// Checks completeness, after all alerts have resolved and the dead letters have been retried.
+  void checkDelivered() {
+    checkAnnounced(_ -> true);
+    List<Request> accepted = requests.stream().filter(Request::accepted).toList();
     for (int i = 0; i < accepted.size(); i++) {
       Request request = accepted.get(i);
       List<Request> later = accepted.subList(i + 1, accepted.size());

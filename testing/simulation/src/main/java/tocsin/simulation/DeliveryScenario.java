@@ -21,18 +21,22 @@ import tocsin.notify.SendResult;
 import tocsin.outbox.Outbox;
 import tocsin.outbox.OutboxEntry;
 import tocsin.pipeline.PipelineConfig;
+import tocsin.problem.AlarmLabels;
 import tocsin.simulation.DeliveryInvariants.Invariant;
 import tocsin.simulation.DeliveryInvariants.Request;
 import tocsin.simulation.RandomRouting.Endpoint;
 
 /// Runs alerts through a cluster with production timeouts and a [RandomRouting], injects faults,
 /// and checks the [DeliveryInvariants]. Each seed enables only some kinds of fault, because cluster
-/// faults excuse duplicates.
+/// faults excuse duplicates. In some seeds, the receivers refuse messages by their content or size.
 final class DeliveryScenario {
   private static final int ROUNDS = 35;
   private static final Duration ROUND = Duration.ofSeconds(2);
   private static final int MAX_DRAIN_ROUNDS = 600;
   private static final int QUIET_ROUNDS = 10;
+
+  /// Rounds for an outage to end, for its backoff, and for the slowest rate limit.
+  private static final int UNBLOCKED_ROUNDS = 200;
 
   /// Rounds within which a member flushes an alert, also across the change from the day route to
   /// the night route, and persists it.
@@ -47,6 +51,7 @@ final class DeliveryScenario {
   private final Map<Endpoint, Outage> outages = new HashMap<>();
   private final Map<SimMember, Map<Episode, Integer>> roundsFiring = new HashMap<>();
   private final Consumer<String> trace;
+  private final ContentFilter filter;
   private boolean networkFault;
 
   private enum Fault {
@@ -69,7 +74,8 @@ final class DeliveryScenario {
   /// The result of one seed.
   record Verdict(long seed, int requests, int duplicates, Map<Invariant, String> violations) {}
 
-  private DeliveryScenario(long seed, Consumer<String> trace) {
+  private DeliveryScenario(long seed, ContentFilter filter, Consumer<String> trace) {
+    this.filter = filter;
     this.random = new SplittableRandom(seed);
     this.trace = trace;
     for (Fault fault : Fault.values()) {
@@ -91,12 +97,17 @@ final class DeliveryScenario {
     if (enabled.contains(Fault.SLOW_RECEIVER)) {
       cluster.receiver.maxLatency(Duration.ofSeconds(3));
     }
-    trace.accept(String.valueOf(List.of(cluster.names(), enabled, routing)));
+    trace.accept(String.valueOf(List.of(cluster.names(), enabled, filter, routing)));
   }
 
   /// Runs a seed, and passes its configuration, faults and requests to `trace`.
   static Verdict run(long seed, Consumer<String> trace) {
-    var scenario = new DeliveryScenario(seed, trace);
+    return run(seed, ContentFilter.none(), trace);
+  }
+
+  /// Runs a seed with receivers that refuse some messages until all alerts have ended.
+  static Verdict run(long seed, ContentFilter filter, Consumer<String> trace) {
+    var scenario = new DeliveryScenario(seed, filter, trace);
     try (var _ = scenario.cluster) {
       scenario.run();
     }
@@ -118,6 +129,9 @@ final class DeliveryScenario {
       advance();
     }
     heal();
+    if (filter.isOn()) {
+      checkNothingIsBlocked();
+    }
     firing().forEach(this::resolve);
     drain();
     invariants.checkDelivered();
@@ -133,16 +147,30 @@ final class DeliveryScenario {
     cluster.advance(Duration.ofSeconds(6));
   }
 
+  /// Lets all other faults end while the filter stays. Every alert that fires and that the filter
+  /// accepts must arrive, without an operator. The filter is then turned off.
+  private void checkNothingIsBlocked() {
+    for (int round = 0; round < UNBLOCKED_ROUNDS; round++) {
+      advance();
+    }
+    invariants.checkAnnounced(alert -> !alert.isOver() && filter.accepts(alert));
+    filter.turnOff();
+  }
+
   private PipelineConfig config(String member) {
     return routing.config(endpoint -> request -> receive(member, endpoint, request.notification()));
   }
 
   private SendResult receive(String member, Endpoint endpoint, Notification notification) {
+    if (notification.alerts().stream().allMatch(alert -> AlarmLabels.isAlarm(alert.labels()))) {
+      // Lasting refusals raise an alarm, which is not one of the scenario's alerts.
+      return new SendResult.Delivered(Map.of(), "ok");
+    }
     Outage outage = outages.get(endpoint);
     SendResult response =
         outage != null && now().isBefore(outage.until())
             ? outage.response()
-            : new SendResult.Delivered(Map.of(), "ok");
+            : filter.answer(notification);
     boolean accepted =
         response instanceof SendResult.Delivered
             || (response instanceof SendResult.Retryable later
@@ -269,7 +297,8 @@ final class DeliveryScenario {
       resolve(pick(firing()));
     }
     if (random.nextInt(3) == 0) {
-      fire("Group" + random.nextInt(RandomRouting.ALERT_NAMES), "i" + round);
+      String name = "Group" + random.nextInt(RandomRouting.ALERT_NAMES);
+      filter.instances("i" + round).forEach(instance -> fire(name, instance));
     }
   }
 

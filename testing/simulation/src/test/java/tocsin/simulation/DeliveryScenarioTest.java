@@ -22,6 +22,17 @@ final class DeliveryScenarioTest {
         .isGreaterThan(10 * SEEDS);
   }
 
+  @Test
+  void aRefusalByContentOrSizeBlocksNoOtherAlert() {
+    var filters = LongStream.range(0, SEEDS).mapToObj(ContentFilter::random).toList();
+    var verdicts =
+        LongStream.range(0, SEEDS)
+            .mapToObj(seed -> DeliveryScenario.run(seed, filters.get((int) seed), _ -> {}))
+            .toList();
+    assertThat(verdicts.stream().filter(verdict -> !verdict.violations().isEmpty())).isEmpty();
+    assertThat(filters.stream().mapToLong(ContentFilter::refusals).sum()).isGreaterThan(10 * SEEDS);
+  }
+
   @ParameterizedTest
   @ValueSource(longs = {633, 802, 3260, 3406, 3669, 4974, 6628})
   void seedsThatFoundFaultsPass(long seed) {
@@ -33,7 +44,8 @@ final class DeliveryScenarioTest {
   void aFreshSeedPasses() {
     long seed = Long.getLong("tocsin.seed", System.nanoTime() & Long.MAX_VALUE);
     var trace = new StringBuilder();
-    var verdict = DeliveryScenario.run(seed, line -> trace.append('\n').append(line));
+    var filter = seed % 2 == 0 ? ContentFilter.none() : ContentFilter.random(seed);
+    var verdict = DeliveryScenario.run(seed, filter, line -> trace.append('\n').append(line));
     assertThat(verdict.violations()).as("replay with -Dtocsin.seed=%d%s", seed, trace).isEmpty();
   }
 }
