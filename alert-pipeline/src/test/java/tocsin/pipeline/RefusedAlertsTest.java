@@ -236,6 +236,23 @@ final class RefusedAlertsTest {
   }
 
   @Test
+  void anEndedAlertWithAnUnknownOutcomeIsStillSentAsFiringAfterTheOthers() {
+    refuse(
+        RefusedAlertsTest::namesSpam,
+        new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "500", true));
+    start(1);
+    fire("spam");
+    world.advance(15);
+    end("spam");
+    world.advance(30);
+    fire("shop");
+    world.advance(15);
+    world.answer = _ -> OK;
+    world.advance(90);
+    assertThat(messages()).containsExactly("+shop", "+shop +spam", "+shop -spam");
+  }
+
+  @Test
   void noGroupIsResolvedWhileItsRefusedAlertFires() {
     start(1);
     fire("shop", "spam");

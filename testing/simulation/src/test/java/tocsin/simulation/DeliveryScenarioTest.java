@@ -39,6 +39,13 @@ final class DeliveryScenarioTest {
     assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(longs = {88, 117})
+  void seedsWithRefusalsThatFoundFaultsPass(long seed) {
+    assertThat(DeliveryScenario.run(seed, ContentFilter.random(seed), _ -> {}).violations())
+        .isEmpty();
+  }
+
   @Test
   @Tag("soak")
   void aFreshSeedPasses() {
