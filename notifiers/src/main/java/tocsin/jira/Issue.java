@@ -8,7 +8,7 @@ import tocsin.integration.Urls;
 /// An issue as a response shows it.
 ///
 /// @param done whether its status is in the category "done"
-record Issue(String id, String key, boolean done) {
+record Issue(String id, String key, boolean done, Map<String, Object> properties) {
   private static final String ID = "issueId";
   private static final String KEY = "issueKey";
 
@@ -17,13 +17,14 @@ record Issue(String id, String key, boolean done) {
     return new Issue(
         Json.text(json, "id"),
         Json.text(json, "key"),
-        Json.text(Json.object(status.get("statusCategory")), "key").equals("done"));
+        Json.text(Json.object(status.get("statusCategory")), "key").equals("done"),
+        Json.object(json.get("properties")));
   }
 
   /// The issue of the group's last notification. Its status is not kept.
   static Optional<Issue> remembered(Map<String, String> receiverData) {
     return Optional.ofNullable(receiverData.get(KEY))
-        .map(key -> new Issue(receiverData.getOrDefault(ID, ""), key, false));
+        .map(key -> new Issue(receiverData.getOrDefault(ID, ""), key, false, Map.of()));
   }
 
   Map<String, String> receiverData() {

@@ -22,9 +22,9 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
     Optional<Issue> remembered = Issue.remembered(notification.receiverData());
     var issues = new ArrayList<Issue>();
     for (Issue found : search(project, remembered)) {
-      // A group that fires again remembers nothing, so the search was not reconciled.
-      boolean doubtful = settings.isCloud() && notification.isFiring() && !found.isSame(remembered);
-      (doubtful ? read(found) : Optional.of(found))
+      // A group that fires again remembers nothing. It needs the issue's current status, and its
+      // property, which Data Center's search cannot return.
+      (found.isSame(remembered) ? Optional.of(found) : read(found))
           .filter(issue -> !issue.done() || mayReopen())
           .ifPresent(issues::add);
     }
@@ -43,12 +43,13 @@ record IssueFinder(JiraApi api, JiraSettings settings, Notification notification
 
   /// Empty if the issue was deleted.
   private Optional<Issue> read(Issue issue) throws IOException, InterruptedException {
-    HttpResponse response = api.exchange("GET", issue.path() + "?fields=status", new byte[0]);
+    String path = issue.path() + "?fields=status&properties=" + SentFields.PROPERTY;
+    HttpResponse response = api.exchange("GET", path, new byte[0]);
     if (response.status() == 404) {
       return Optional.empty();
     }
-    boolean done = Issue.of(Json.object(JiraApi.requireSuccess(response).text())).done();
-    return Optional.of(new Issue(issue.id(), issue.key(), done));
+    Issue current = Issue.of(Json.object(JiraApi.requireSuccess(response).text()));
+    return Optional.of(new Issue(issue.id(), issue.key(), current.done(), current.properties()));
   }
 
   private List<Issue> search(String project, Optional<Issue> remembered)

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import tocsin.http.HttpResponse;
 import tocsin.http.HttpSender;
 import tocsin.integration.Degradation.Cause;
@@ -96,8 +95,8 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
   private SendResult create(Rendered rendered, Renderer render)
       throws IOException, InterruptedException {
     rendered.fields().put("labels", rendered.labels());
-    HttpResponse response = write("POST", "/issue", rendered.fields(), Map.of(), render);
-    rendered.fields().remove("labels");
+    HttpResponse response =
+        write("POST", "/issue", rendered, Map.of(), new SentFields(Map.of()), render);
     Issue issue = Issue.of(Json.object(response.body()));
     return new Delivered(SentFields.of(issue, rendered).receiverData(), "created " + issue.key());
   }
@@ -108,27 +107,39 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
       throws IOException, InterruptedException {
     rendered.fields().entrySet().removeIf(field -> sent.has(field.getKey(), field.getValue()));
     Map<String, ?> edits = Map.of("labels", sent.labelEdits(rendered.labels(), label));
-    write("PUT", issue.path(), rendered.fields(), edits, render);
+    write("PUT", issue.path(), rendered, edits, sent, render);
     return sent.after(rendered);
   }
 
-  /// Writes an issue. If Jira rejects optional fields, removes them from `fields` and repeats the
-  /// request once.
+  /// Writes an issue and its property. Repeats the request without the optional fields that Jira
+  /// rejects, which it removes from `rendered`, or without the property if Jira names no field.
   private HttpResponse write(
       String method,
       String path,
-      Map<String, @Nullable Object> fields,
+      Rendered rendered,
       Map<String, ?> edits,
+      SentFields before,
       Renderer render)
       throws IOException, InterruptedException {
-    JsonObject body = new JsonObject().with("fields", fields).some("update", edits);
+    Map<String, String> sent = before.after(rendered).receiverData();
+    JsonObject body = new JsonObject().with("fields", rendered.fields()).some("update", edits);
+    body.with("properties", List.of(Map.of("key", SentFields.PROPERTY, "value", sent)));
     HttpResponse response = api().exchange(method, path, body.bytes());
     Map<String, Object> errors = Json.object(Json.object(response.body()).get("errors"));
+    boolean namesField = !Set.of("properties").containsAll(errors.keySet());
+    if ((response.status() == 400 || response.status() == 403) && !namesField) {
+      body.map().remove("properties");
+      response = api().exchange(method, path, body.bytes());
+      errors = Json.object(Json.object(response.body()).get("errors"));
+      if (response.isSuccess()) {
+        render.report(Cause.INVALID_CONTENT, "Jira rejected the property " + SentFields.PROPERTY);
+      }
+    }
     if (response.status() == 400
         && Collections.disjoint(errors.keySet(), ESSENTIAL)
-        && fields.keySet().removeAll(errors.keySet())) {
+        && rendered.fields().keySet().removeAll(errors.keySet())) {
       render.report(Cause.INVALID_CONTENT, "Jira rejected these fields: " + errors);
-      return api().call(method, path, body.bytes());
+      return write(method, path, rendered, edits, before, render);
     }
     return JiraApi.requireSuccess(response);
   }

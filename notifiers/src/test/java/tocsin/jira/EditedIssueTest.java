@@ -1,5 +1,6 @@
 package tocsin.jira;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -7,11 +8,13 @@ import java.net.Socket;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tocsin.http.Sink;
 import tocsin.integration.Fixtures;
@@ -31,9 +34,12 @@ final class EditedIssueTest {
   private final Sink jira = new Sink(this::respond);
   private final Map<String, Object> fields = new ConcurrentHashMap<>();
   private final Set<Object> labels = ConcurrentHashMap.newKeySet();
+  private final Map<String, Object> properties = new ConcurrentHashMap<>();
+  private volatile Optional<Sink.Reply> refusalOfProperties = Optional.empty();
   private volatile String status = "new";
   private volatile String rejected = "";
   private Map<String, String> logged = Map.of();
+  private String reported = "";
 
   @AfterEach
   void close() {
@@ -48,7 +54,10 @@ final class EditedIssueTest {
     String issue =
         "{\"id\":\"7\",\"key\":\"P-1\",\"fields\":{\"status\":{\"statusCategory\":{\"key\":\"%s\"}}}}"
             .formatted(status);
-    if (request.target().endsWith("/search")) {
+    if (request.target().contains("/search")) {
+      if (request.json().containsKey("properties")) {
+        return Sink.json(400, "{}");
+      }
       return Sink.json(200, "{\"issues\":[" + (labels.contains(GROUP) ? issue : "") + "]}");
     }
     if (request.target().endsWith("/transitions")) {
@@ -56,11 +65,19 @@ final class EditedIssueTest {
       return Sink.json(200, "{\"transitions\":[{\"id\":\"5\",\"name\":\"Reopen\"}]}");
     }
     if (request.method().equals("GET")) {
-      return request.target().contains("/P-1") ? Sink.json(200, issue) : Sink.json(404, "{}");
+      return request.target().contains("/P-1") ? read(request, issue) : Sink.json(404, "{}");
     }
     Map<String, Object> written = Json.object(request.json().get("fields"));
     if (written.containsKey(rejected)) {
       return Sink.json(400, "{\"errors\":{\"" + rejected + "\":\"cannot be set\"}}");
+    }
+    if (request.json().get("properties") instanceof List<?> all) {
+      if (refusalOfProperties.isPresent()) {
+        return refusalOfProperties.get();
+      }
+      for (Object each : all) {
+        properties.put(Json.text(Json.object(each), "key"), Json.object(each).get("value"));
+      }
     }
     fields.putAll(written);
     if (written.get("labels") instanceof List<?> all) {
@@ -71,6 +88,14 @@ final class EditedIssueTest {
       edits.forEach(edit -> Json.object(edit).forEach(this::editLabel));
     }
     return Sink.json(200, issue);
+  }
+
+  private Sink.Reply read(Sink.Request request, String issue) {
+    Map<String, Object> whole = Json.object(issue);
+    if (request.target().contains("properties=tocsin.sent")) {
+      whole.put("properties", properties);
+    }
+    return Sink.json(200, new String(Json.encode(whole), UTF_8));
   }
 
   private void editLabel(String verb, Object label) {
@@ -92,6 +117,7 @@ final class EditedIssueTest {
                 + "}");
     var request = SendRequest.first(Fixtures.notification(logged, Fixtures.firing("a")));
     logged = ((Delivered) notifier.send(request)).receiverData();
+    reported = Fixtures.degradations(notifier);
   }
 
   private void triage() {
@@ -167,6 +193,7 @@ final class EditedIssueTest {
     var data = new HashMap<String, String>();
     Json.object(entry).forEach((key, value) -> data.put(key, (String) value));
     logged = data;
+    properties.clear();
     fire(RAISED);
     fire(RAISED);
     assertTriaged();
@@ -180,9 +207,84 @@ final class EditedIssueTest {
     triage();
     status = "done";
     logged = Map.of();
-    fire(RAISED);
+    fire(FIRST);
     assertThat(status).isEqualTo("new");
     assertTriaged();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"done,cloud", "done,datacenter", "new,cloud", "new,datacenter"})
+  void aGroupThatFiresAgainSendsWhatHasChanged(String category, String type)
+      throws InterruptedException {
+    String api = ", api_type: " + type;
+    fire(FIRST + api);
+    triage();
+    status = category;
+    logged = Map.of();
+    fire(RAISED.replace("[a, b]", "[b, c]") + api);
+    assertThat(List.of(name("priority"), name("assignee"))).containsExactly("High", "ana");
+    assertThat(labels).containsExactlyInAnyOrder(GROUP, "c", "triaged");
+    logged = Map.of();
+    fire(FIRST + api);
+    assertThat(name("priority")).isEqualTo("Low");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"tocsin.sent\":[1]}", "{\"tocsin.sent\":{\"sentLabels\":1}}"})
+  void aReopeningWithoutARecordSetsOnlyThePriority(String stored) throws InterruptedException {
+    fire(FIRST);
+    triage();
+    status = "done";
+    logged = Map.of();
+    properties.clear();
+    properties.putAll(Json.object(stored));
+    fire(RAISED);
+    assertThat(name("priority")).isEqualTo("High");
+    fields.put("priority", Map.of("name", "Blocker"));
+    assertTriaged();
+  }
+
+  @Test
+  void theLogWinsOverThePropertyAndSavesReadingIt() throws InterruptedException {
+    fire(FIRST);
+    var stale = Map.copyOf(properties);
+    fire(RAISED);
+    properties.putAll(stale);
+    triage();
+    fire(RAISED);
+    assertTriaged();
+    assertThat(jira.requests())
+        .extracting(Sink.Request::method)
+        .containsExactly("POST", "POST", "POST", "PUT", "POST", "PUT");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "400|{\"errorMessages\":[\"Unrecognized field properties\"]}",
+        "400|{\"errors\":{\"properties\":\"invalid\"}}",
+        "403|{}"
+      })
+  void aJiraThatRefusesPropertiesGetsTheIssue(int code, String body) throws InterruptedException {
+    refusalOfProperties = Optional.of(Sink.json(code, body));
+    rejected = "assignee";
+    fire(FIRST);
+    assertThat(name("priority")).isEqualTo("Low");
+    fire(RAISED);
+    assertThat(name("priority")).isEqualTo("High");
+    assertThat(reported).contains("Jira rejected the property tocsin.sent");
+  }
+
+  @Test
+  void thePropertyLacksAChangeThatJiraRejected() throws InterruptedException {
+    fire(FIRST);
+    rejected = "priority";
+    fire(RAISED);
+    rejected = "";
+    logged = Map.of();
+    fire(RAISED);
+    assertThat(name("priority")).isEqualTo("High");
   }
 
   @Test

@@ -2,6 +2,8 @@ package tocsin.jira;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,11 @@ final class JiraTest {
             + "\"}}}}]}");
   }
 
+  private static Sink.Reply read(String category) {
+    return Sink.json(
+        200, "{\"fields\":{\"status\":{\"statusCategory\":{\"key\":\"" + category + "\"}}}}");
+  }
+
   @Test
   void anIssueIsCreated() throws InterruptedException {
     try (var sink = new Sink(NONE, Sink.json(201, "{\"id\":\"7\",\"key\":\"P-1\"}"))) {
@@ -71,7 +78,12 @@ final class JiraTest {
                   + HASH
                   + "}\" order by status"
                   + " ASC,resolutiondate DESC");
-      assertThat(sink.requests().getLast().json())
+      var record = new HashMap<>(((Delivered) delivery).receiverData());
+      record.keySet().removeAll(List.of("issueId", "issueKey"));
+      Map<String, Object> body = sink.requests().getLast().json();
+      assertThat(body.remove("properties"))
+          .isEqualTo(List.of(Map.of("key", "tocsin.sent", "value", record)));
+      assertThat(body)
           .isEqualTo(
               Json.object(
                   """
@@ -91,6 +103,8 @@ final class JiraTest {
     try (var sink =
         new Sink(
             found("done"),
+            read("done"),
+            Sink.json(400, "{}"),
             Sink.json(400, "{}"),
             Sink.json(200, "{\"transitions\":[{\"id\":\"5\",\"name\":\"Reopen\"}]}"),
             Sink.reply(204, "", ""))) {
@@ -115,7 +129,10 @@ final class JiraTest {
             Sink.reply(204, "", ""))) {
       assertThat(
               notifier(sink.url())
-                  .send(SendRequest.first(Fixtures.notification(Fixtures.resolved("a")))))
+                  .send(
+                      SendRequest.first(
+                          Fixtures.notification(
+                              Map.of("issueKey", "P-1"), Fixtures.resolved("a")))))
           .isInstanceOf(Delivered.class);
       assertThat(sink.requests())
           .extracting(each -> each.method() + " " + each.target())
@@ -131,7 +148,11 @@ final class JiraTest {
   @Test
   void aMissingTransitionIsReported() throws InterruptedException {
     try (var sink =
-        new Sink(found("done"), Sink.reply(204, "", ""), Sink.json(200, "{\"transitions\":[]}"))) {
+        new Sink(
+            found("done"),
+            read("done"),
+            Sink.reply(204, "", ""),
+            Sink.json(200, "{\"transitions\":[]}"))) {
       SendResult delivery =
           notifier(sink.url()).send(SendRequest.first(Fixtures.notification(Fixtures.firing("a"))));
       assertThat(((Refused) delivery).cause())
@@ -190,7 +211,7 @@ final class JiraTest {
 
   @Test
   void updatesCanBeDisabledForAField() throws InterruptedException {
-    try (var sink = new Sink(found("new"), Sink.reply(204, "", ""))) {
+    try (var sink = new Sink(found("new"), read("new"), Sink.reply(204, "", ""))) {
       Fixtures.read(
               new JiraKind(),
               Map.of("jira_api_url", sink.url()),
