@@ -59,11 +59,9 @@ record Pushover(
   private static final Duration RETRY_PAUSE = Duration.ofSeconds(5);
   private static final String BUSY = "earlier requests to Pushover have not finished";
 
-  /// An error that has one of these fields concerns only its own message.
-  private static final Set<String> CONTENT =
-      Set.of("message", "title", "url", "url_title", "priority", "sound");
+  /// An error that has one of these fields concerns all messages to its recipient.
+  private static final Set<String> RECIPIENT = Set.of("token", "user", "device");
 
-  private static final Set<Integer> TOO_LARGE = Set.of(413, 414, 431);
   private static final int TOO_MANY_REQUESTS = 429;
   private static final int TITLE_RUNES = 250;
   private static final TextLimit MESSAGE = new TextLimit(1024, Unit.CHARACTERS);
@@ -164,8 +162,8 @@ record Pushover(
     if (response.isSuccess()) {
       refusals.accepted(recipient);
     } else if (result instanceof SendResult.Refused refused
-        && !TOO_LARGE.contains(response.status())
-        && Collections.disjoint(CONTENT, body.keySet())) {
+        && (response.status() == TOO_MANY_REQUESTS
+            || !Collections.disjoint(RECIPIENT, body.keySet()))) {
       refusals.refused(recipient, now, refused);
     }
     return result;

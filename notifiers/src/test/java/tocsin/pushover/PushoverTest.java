@@ -123,8 +123,11 @@ final class PushoverTest {
   @Test
   void aQuotaThatIsUsedUpIsARefusal() throws InterruptedException {
     try (var sink = new Sink(Sink.json(429, "{\"status\":0,\"errors\":[\"limit\"]}"))) {
-      assertThat(at(sink, "t").send(SendRequest.first(Fixtures.notification(Fixtures.firing("a")))))
-          .isInstanceOf(SendResult.Refused.class);
+      Notifier notifier = at(sink, "t");
+      for (int second = 0; second < 5; second++) {
+        assertThat(send(notifier, second)).isInstanceOf(SendResult.Refused.class);
+      }
+      assertThat(sink.requests()).hasSize(3);
     }
   }
 
@@ -239,7 +242,7 @@ final class PushoverTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"user,4", "token,4", "message,70"})
+  @CsvSource({"user,4", "token,4", "device,4", "html,70", "message,70"})
   void aRefusedRecipientIsTriedOnceAMinute(String invalid, int requests)
       throws InterruptedException {
     try (var sink = new Sink(Sink.json(400, "{\"" + invalid + "\":\"invalid\"}"))) {
