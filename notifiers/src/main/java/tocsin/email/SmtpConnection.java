@@ -195,6 +195,14 @@ final class SmtpConnection extends SMTPTransport {
     super.finishData();
   }
 
+  /// A mail's end needs no `RSET`, whose error would hide the refusal of a server that has hung up.
+  @Override
+  public synchronized void issueCommand(String command, int expected) throws MessagingException {
+    if (!(awaitingResult && command.equals("RSET"))) {
+      super.issueCommand(command, expected);
+    }
+  }
+
   /// Closes the connection, once. An error here does not affect a mail that the server has
   /// accepted.
   void disconnect() {
