@@ -87,6 +87,7 @@ enum SlackError {
           "invalid_blocks_format",
           "msg_blocks_too_long",
           "invalid_attachments",
+          "Invalid attachment field, title and value is required", // from Rocket.Chat
           "too_many_attachments",
           "attachment_payload_limit_exceeded",
           "too_many_contact_cards",

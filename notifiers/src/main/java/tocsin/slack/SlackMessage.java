@@ -176,12 +176,13 @@ record SlackMessage(
   private Map<String, @Nullable Object> attachment(Renderer render, String messageText) {
     var fields = new ArrayList<Object>();
     for (Field field : attachment.fields()) {
-      fields.add(
-          new JsonObject()
-              .with("title", render.text(field.title()))
-              .with("value", render.text(field.value()))
-              .with("short", field.isShort())
-              .map());
+      String title = render.text(field.title());
+      String value = render.text(field.value());
+      // An empty field shows nothing in Slack, and Rocket.Chat refuses its message.
+      if (!title.isEmpty() || !value.isEmpty()) {
+        JsonObject texts = new JsonObject().with("title", title).with("value", value);
+        fields.add(texts.with("short", field.isShort()).map());
+      }
     }
     var actions = new ArrayList<Object>();
     for (Action action : attachment.actions()) {

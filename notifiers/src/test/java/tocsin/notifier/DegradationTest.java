@@ -261,6 +261,31 @@ final class DegradationTest {
   }
 
   @Test
+  void aSlackFieldThatShowsNothingIsLeftOut() throws Exception {
+    String fields =
+        "[{title: %1$s, value: %1$s}, {title: t, value: %1$s}, {title: %1$s, value: v}]";
+    assertThat(send("slack", "fields", fields.formatted(EMPTY), ONE).field("fields"))
+        .isEqualTo("[{title=t, value=, short=false}, {title=, value=v, short=false}]");
+  }
+
+  @Test
+  void rocketChatGetsTheSummaryIfItRefusesASlackField() throws Exception {
+    Sent sent =
+        send(
+            "slack",
+            "fields",
+            "[{title: Runbook, value: " + EMPTY + "}]",
+            ONE,
+            Sink.json(
+                400,
+                """
+                {"success":false,"error":"Invalid attachment field, title and value is required"}
+                """));
+    assertThat(sent.body()).contains("Alert0").doesNotContain("fields");
+    assertThat(sent.reported()).startsWith("invalid_content: only the summary was sent");
+  }
+
+  @Test
   void jiraGetsTheIssueWithoutARejectedOptionalField() throws Exception {
     Sent sent =
         send(
