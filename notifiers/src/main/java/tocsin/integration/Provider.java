@@ -31,9 +31,10 @@ public interface Provider {
     return false;
   }
 
-  /// Whether a notification overwrites the text of the group's previous one.
+  /// Whether a notification overwrites the text of the group's previous one. Queued events all go
+  /// to the group's incident, which can show only the latest.
   default boolean replacesMessages() {
-    return editsMessages();
+    return editsMessages() || mayReorderEvents();
   }
 
   /// The user's own server that it sends through, unless a secret already names that.

@@ -34,6 +34,11 @@ record Jira(HttpSender sender, JiraSettings settings) implements Previewable {
       Set.of("project", "issuetype", "summary", "labels", "security");
 
   @Override
+  public boolean replacesMessages() {
+    return true;
+  }
+
+  @Override
   public Preview preview(SendRequest request, Renderer render) {
     return Preview.of(
         render.required(settings.summary().field()), render.text(settings.description().field()));

@@ -97,6 +97,11 @@ record Opsgenie(
   record Responder(String id, String name, String username, String type) {}
 
   @Override
+  public boolean replacesMessages() {
+    return updates;
+  }
+
+  @Override
   public SendResult send(SendRequest request, Renderer render)
       throws WordingException, IOException, InterruptedException {
     Notification notification = request.notification();
