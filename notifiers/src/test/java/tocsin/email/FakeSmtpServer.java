@@ -14,23 +14,24 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /// A minimal SMTP server that can delay its final reply or reset the connection after it.
-final class FakeSmtpServer implements AutoCloseable {
+public final class FakeSmtpServer implements AutoCloseable {
   private final ServerSocket server;
   private final Duration pause;
   private final boolean resets;
   private volatile String senderReply = "250 ok";
+  private volatile String messageReply = "250 ok";
   private final List<String> commands = new CopyOnWriteArrayList<>();
 
   /// @param pause the delay before it accepts the message
   /// @param resets whether it then resets the connection
-  FakeSmtpServer(Duration pause, boolean resets) throws IOException {
+  public FakeSmtpServer(Duration pause, boolean resets) throws IOException {
     this.server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     this.pause = pause;
     this.resets = resets;
     Thread.ofVirtual().start(this::serve);
   }
 
-  int port() {
+  public int port() {
     return server.getLocalPort();
   }
 
@@ -39,12 +40,23 @@ final class FakeSmtpServer implements AutoCloseable {
     senderReply = text;
   }
 
+  /// Sets the reply to the end of a message.
+  public void replyToMessage(String text) {
+    messageReply = text;
+  }
+
   /// The commands so far.
   List<String> commands() {
     return commands;
   }
 
   private void serve() {
+    while (!server.isClosed()) {
+      serveOne();
+    }
+  }
+
+  private void serveOne() {
     try (Socket socket = server.accept();
         var in =
             new BufferedReader(
@@ -65,6 +77,8 @@ final class FakeSmtpServer implements AutoCloseable {
           reply(socket, "250-here\r\n250 SMTPUTF8");
         } else if (line.startsWith("MAIL")) {
           reply(socket, senderReply);
+        } else if (isAccepted) {
+          reply(socket, messageReply);
         } else {
           reply(socket, isData ? "354 go on" : "250 ok");
         }

@@ -111,6 +111,15 @@ final class ComposerTest {
   }
 
   @Test
+  void aPartCountsTheAlertsThatItLacks() throws InterruptedException {
+    assertThat(
+            compose(new SendContext(Map.of(), false, 0, 3), notification(crashing("a")))
+                .plainText())
+        .contains("Also firing, but refused or sent separately: 3 alerts");
+    assertThat(text(crashing("a"))).doesNotContain("Also firing");
+  }
+
+  @Test
   void newAlertsComeFirstAndSharedTextAppearsOnce() throws InterruptedException {
     Alert old = crashing("old");
     Message message =
