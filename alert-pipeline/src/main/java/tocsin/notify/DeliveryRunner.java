@@ -304,7 +304,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
       case Effect.RenewLease(var unsent) -> lease(unsent);
       case Effect.ReleaseLease(var inDoubt) -> release(inDoubt);
       case Effect.Send send -> send(send.plan());
-      case Effect.WriteLog(var sent, var result) -> writeLog(sent, result);
+      case Effect.WriteLog(var sent, var result) -> writeLog(sent.selection(), result);
       case Effect.PersistPending(var selection) ->
           store.persistPending(key, selection, state.retry());
       case Effect.PersistFailure failure -> {
@@ -411,7 +411,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     if (!leased.containsAll(send.selection().unsent())) {
       lease(send.selection().unsent());
     }
-    logAtSend = snapshot(send);
+    logAtSend = store.snapshot(key, send.selection());
     Optional<DeferredPlan> retried = deferred;
     if (retried.isEmpty()) {
       store.deferred().replace(key);
@@ -518,12 +518,8 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
     };
   }
 
-  private Basis snapshot(Plan.Send send) {
-    return store.snapshot(key, send.selection(), send.outstanding().unsent());
-  }
-
-  private void writeLog(Plan.Send sent, DeliveryEvent.Delivered result) {
-    Basis replaced = logAtSend == null ? snapshot(sent) : logAtSend;
+  private void writeLog(Selection sent, DeliveryEvent.Delivered result) {
+    Basis replaced = logAtSend == null ? store.snapshot(key, sent) : logAtSend;
     logAtSend = null;
     Optional<Accepted> request = accepted;
     boolean wasRetry = wasRetryOfDeferred();
@@ -532,7 +528,7 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         wasRetry
             ? recordRetry(request.orElseThrow())
             : store.recordDelivery(
-                key, replaced, sent.selection(), result.receiverData(), pending.repeatInterval());
+                key, replaced, sent, result.receiverData(), pending.repeatInterval());
     write.thenAccept(written -> post(new DeliveryEvent.Recorded(written)));
   }
 

@@ -53,12 +53,8 @@ record DeliveryStore(
 
   /// The snapshot that a notification of `selection` replaces. Alerts that keep an incident open,
   /// or that have not reached this member, will still need a resolution.
-  ///
-  /// @param unsent alerts that stay in the outbox. The log must not have them as in doubt, or they
-  ///   would not be sent as firing once they have ended
-  Basis snapshot(LogKey key, Selection selection, Set<Fingerprint> unsent) {
+  Basis snapshot(LogKey key, Selection selection) {
     var kept = new HashSet<>(leases.inDoubt(key));
-    kept.removeAll(unsent);
     kept.addAll(selection.omitted().keepOpen());
     return log.basis(key, kept).of(this::isKnown, loop.now().minus(alertRetention));
   }
@@ -187,7 +183,7 @@ record DeliveryStore(
         () -> {
           ended.removeIf(id -> isLoggedOccurrenceFiring(key, id));
           if (log.stamp(key).equals(before) && !ended.isEmpty()) {
-            log.recordResolved(key, snapshot(key, selection, Set.of()), ended, repeatInterval);
+            log.recordResolved(key, snapshot(key, selection), ended, repeatInterval);
             escalations.recordResolved(key.group(), key.receiver(), ended);
           }
         });

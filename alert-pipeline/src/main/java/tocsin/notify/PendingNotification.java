@@ -154,13 +154,10 @@ final class PendingNotification {
     Set<Fingerprint> open = log.open();
     Optional<OutboxEntry> entry = store.outbox().of(key);
     // An alert in doubt is sent again as firing, unless its resolution is already under way.
-    Set<Fingerprint> resolving =
-        entry.filter(OutboxEntry::isOpen).map(OutboxEntry::resolved).orElse(Set.of());
-    for (Fingerprint id : log.inDoubt()) {
-      if (!resolving.contains(id)) {
-        due.add(id);
-      }
-    }
+    due.addAll(log.inDoubt());
+    entry
+        .filter(OutboxEntry::isOpen)
+        .ifPresent(found -> due.removeIf(id -> isResolving(found, id)));
     if (integration.sendResolved() && store.recordReturned(key, repeatInterval())) {
       log = store.snapshot(key);
     }
@@ -192,6 +189,15 @@ final class PendingNotification {
             .without(entry.map(found -> droppedAndEnded(found, open, now)).orElse(Set.of())),
         integration,
         entry);
+  }
+
+  /// Whether an outbox entry has the resolution of an alert's latest occurrence.
+  private boolean isResolving(OutboxEntry entry, Fingerprint id) {
+    if (!entry.resolved().contains(id)) {
+      return false;
+    }
+    Alert alert = latest(id);
+    return alert == null || !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED);
   }
 
   private Plan plan(PlanInput input, Integration integration, Optional<OutboxEntry> entry) {

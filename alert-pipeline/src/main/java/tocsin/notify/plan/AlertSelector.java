@@ -30,7 +30,6 @@ final class AlertSelector {
   private final boolean resolvesWhenMuted;
   private final Instant now;
   private final Set<Fingerprint> notified;
-  private final Set<Fingerprint> awaited;
   private final List<Alert> alerts = new ArrayList<>();
   private final Set<Fingerprint> firing = new HashSet<>();
   private final Set<Fingerprint> resolved = new HashSet<>();
@@ -53,7 +52,6 @@ final class AlertSelector {
     this.resolvesWhenMuted = muteAction != MuteAction.IGNORE || input.closesIncidents();
     this.now = input.now();
     this.notified = log.last().map(LogEntry::notified).orElse(Set.of());
-    this.awaited = log.last().map(LogEntry::awaited).orElse(Set.of());
   }
 
   static Selection select(PlanInput input, MuteAction muteAction) {
@@ -172,10 +170,10 @@ final class AlertSelector {
     }
   }
 
-  /// Whether the log has this occurrence in any state.
+  /// Whether the log has this occurrence as delivered, in any state. An alert in doubt is not.
   private boolean isLogged(Alert alert) {
     Fingerprint id = alert.fingerprint();
-    return awaited.contains(id)
+    return notified.contains(id)
         || isResolutionLogged(alert)
         || log.last()
             .filter(last ->
