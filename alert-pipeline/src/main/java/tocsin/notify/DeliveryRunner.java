@@ -295,6 +295,9 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
         admit();
       }
       case Effect.Dequeue _ -> {
+        if (!isSubstitute()) {
+          pending.splitter().endRound();
+        }
         owner.teamRates().remove(this);
         queue.backOff(this);
       }

@@ -12,14 +12,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.alert.AlertOrder;
 import tocsin.duration.Instants;
 import tocsin.incident.continuity.Continuity;
-import tocsin.incident.continuity.Continuity.Evidence;
 import tocsin.labels.Fingerprint;
 import tocsin.labels.Labels;
 import tocsin.nflog.Basis;
@@ -157,7 +155,7 @@ final class PendingNotification {
     due.addAll(log.inDoubt());
     entry
         .filter(OutboxEntry::isOpen)
-        .ifPresent(found -> due.removeIf(id -> isResolving(found, id)));
+        .ifPresent(found -> due.removeIf(id -> found.resolves(id, this::latest)));
     if (integration.sendResolved() && store.recordReturned(key, repeatInterval())) {
       log = store.snapshot(key);
     }
@@ -186,18 +184,12 @@ final class PendingNotification {
                 sent,
                 integration.closesIncidents(),
                 now)
-            .without(entry.map(found -> droppedAndEnded(found, open, now)).orElse(Set.of())),
+            .without(
+                entry
+                    .map(found -> found.droppedAndEnded(this::latest, open, now))
+                    .orElse(Set.of())),
         integration,
         entry);
-  }
-
-  /// Whether an outbox entry has the resolution of an alert's latest occurrence.
-  private boolean isResolving(OutboxEntry entry, Fingerprint id) {
-    if (!entry.resolved().contains(id)) {
-      return false;
-    }
-    Alert alert = latest(id);
-    return alert == null || !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED);
   }
 
   private Plan plan(PlanInput input, Integration integration, Optional<OutboxEntry> entry) {
@@ -208,7 +200,9 @@ final class PendingNotification {
                 integration.effectiveMuteAction(),
                 selection ->
                     entry
-                        .filter(found -> isDropped(found, selection, each.log()))
+                        .filter(found ->
+                            found.drops(
+                                () -> each.log().due(selection), repeatInterval(), each.now()))
                         .map(OutboxEntry::lastAt));
     Plan plan = planner.apply(input);
     Selection all = plan.selection();
@@ -240,40 +234,21 @@ final class PendingNotification {
         .toList();
   }
 
-  /// Whether a drop covers all that a notification is sent for. It lasts for one repeat interval.
-  private boolean isDropped(OutboxEntry entry, Selection selection, Deduplication log) {
-    return entry.state() == OutboxEntry.State.DROPPED
-        && selection.at().isBefore(entry.lastAt().plus(repeatInterval()))
-        && entry.holds(log.due(selection), selection.at());
-  }
-
-  /// The undelivered alerts of a dropped entry that have ended. No later notification has them.
-  private Set<Fingerprint> droppedAndEnded(OutboxEntry entry, Set<Fingerprint> open, Instant now) {
-    if (entry.state() != OutboxEntry.State.DROPPED) {
-      return Set.of();
-    }
-    return entry.firing().stream()
-        .filter(id -> !open.contains(id))
-        .flatMap(id -> Stream.ofNullable(latest(id)))
-        .filter(alert ->
-            alert.isResolved(now) && !Continuity.isNew(alert, entry.lastAt(), Evidence.END_FLUSHED))
-        .map(Alert::fingerprint)
-        .collect(Collectors.toSet());
-  }
-
   Splitter splitter() {
     return splitter;
   }
 
   /// Lets the result of a request decide what the next one has.
   void answered(Plan.Send request, SendResult result, boolean wasDigest) {
+    Deduplication log = Objects.requireNonNull(sent, "a request needs a plan");
     switch (result) {
       case SendResult.Delivered _ -> splitter.delivered(request);
-      case SendResult.Retryable later when later.mayConcernContent() -> splitter.failed(request);
+      case SendResult.Retryable later when later.mayConcernContent() ->
+          splitter.failed(request, log, later.brokeOff());
       case SendResult.Retryable _ -> {}
       case SendResult.Refused refused when !refused.mayConcernContent() -> splitter.reset();
       case SendResult.Refused _ when wasDigest -> splitter.digestRefused();
-      case SendResult.Refused _ -> splitter.refused(request, Objects.requireNonNull(sent));
+      case SendResult.Refused _ -> splitter.refused(request, log);
     }
   }
 

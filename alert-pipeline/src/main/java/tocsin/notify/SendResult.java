@@ -80,6 +80,11 @@ public sealed interface SendResult {
       return inDoubt || reason == FailureReason.SERVER_ERROR;
     }
 
+    /// Whether the receiver began its work, and then responded with an error or hung up.
+    boolean brokeOff() {
+      return inDoubt && reason != FailureReason.CONTEXT_DEADLINE_EXCEEDED;
+    }
+
     /// A copy with another cause.
     public Retryable saying(String other) {
       return new Retryable(pause, reason, other, inDoubt);

@@ -1,11 +1,16 @@
 package tocsin.outbox;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import tocsin.alert.Alert;
 import tocsin.incident.continuity.Continuity;
 import tocsin.incident.continuity.Continuity.Evidence;
@@ -77,19 +82,53 @@ public record OutboxEntry(
     };
   }
 
-  /// Whether the entry has these alerts in their state at `now`, and not an earlier occurrence of
-  /// one of them.
-  public boolean holds(List<Alert> alerts, Instant now) {
+  /// Whether a drop covers a notification. It does for one repeat interval, and only if the entry
+  /// has these occurrences in their present state.
+  ///
+  /// @param due gives the alerts that the notification is sent for
+  public boolean drops(Supplier<List<Alert>> due, Duration repeat, Instant now) {
+    if (state != State.DROPPED || !now.isBefore(lastAt.plus(repeat))) {
+      return false;
+    }
     var endedAt = new HashMap<Fingerprint, Instant>();
     ends.forEach(copy -> endedAt.put(copy.fingerprint(), copy.endsAt()));
-    for (Alert alert : alerts) {
+    for (Alert alert : due.get()) {
       Fingerprint id = alert.fingerprint();
       if (!(alert.isResolved(now) ? resolved : firing).contains(id)
-          || Continuity.isNew(alert, endedAt.getOrDefault(id, lastAt), Evidence.END_FLUSHED)) {
+          || isNew(alert, endedAt.getOrDefault(id, lastAt))) {
         return false;
       }
     }
     return true;
+  }
+
+  /// The undelivered alerts of a dropped entry that have ended. No later notification has them.
+  ///
+  /// @param open the alerts that the receiver has or may have
+  public Set<Fingerprint> droppedAndEnded(
+      Function<Fingerprint, @Nullable Alert> latest, Set<Fingerprint> open, Instant now) {
+    if (state != State.DROPPED) {
+      return Set.of();
+    }
+    return firing.stream()
+        .filter(id -> !open.contains(id))
+        .flatMap(id -> Stream.ofNullable(latest.apply(id)))
+        .filter(alert -> alert.isResolved(now) && !isNew(alert, lastAt))
+        .map(Alert::fingerprint)
+        .collect(Collectors.toSet());
+  }
+
+  /// Whether the entry has the resolution of an alert's latest occurrence.
+  public boolean resolves(Fingerprint id, Function<Fingerprint, @Nullable Alert> latest) {
+    if (!resolved.contains(id)) {
+      return false;
+    }
+    Alert alert = latest.apply(id);
+    return alert == null || !isNew(alert, lastAt);
+  }
+
+  private static boolean isNew(Alert alert, Instant known) {
+    return Continuity.isNew(alert, known, Evidence.END_FLUSHED);
   }
 
   /// Whether every alert of the entry had resolved when it was written.

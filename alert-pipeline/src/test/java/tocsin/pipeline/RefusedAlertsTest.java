@@ -30,6 +30,8 @@ import tocsin.pipeline.World.Member;
 final class RefusedAlertsTest {
   private static final SendResult OK = new SendResult.Delivered(Map.of(), "ok");
   private static final SendResult NO = new SendResult.Refused(FailureReason.CLIENT_ERROR, "400");
+  private static final SendResult CRASH =
+      new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "500", true);
 
   private final World world = new World();
   private List<Member> members;
@@ -125,7 +127,7 @@ final class RefusedAlertsTest {
         NO,
         new SendResult.Refused(FailureReason.FORBIDDEN, "403"),
         new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "451"),
-        new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "500", true),
+        CRASH,
         new SendResult.Retryable(Duration.ZERO, FailureReason.OTHER, "connection reset", true));
   }
 
@@ -237,9 +239,7 @@ final class RefusedAlertsTest {
 
   @Test
   void anEndedAlertWithAnUnknownOutcomeIsStillSentAsFiringAfterTheOthers() {
-    refuse(
-        RefusedAlertsTest::namesSpam,
-        new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "500", true));
+    refuse(RefusedAlertsTest::namesSpam, CRASH);
     start(1);
     fire("spam");
     world.advance(15);
@@ -250,6 +250,32 @@ final class RefusedAlertsTest {
     world.answer = _ -> OK;
     world.advance(90);
     assertThat(messages()).containsExactly("+shop", "+shop +spam", "+shop -spam");
+  }
+
+  @Test
+  void aRefusedResolutionBlocksNoOther() {
+    world.answer = _ -> OK;
+    start(1);
+    fire("shop", "spam", "web");
+    world.advance(15);
+    refuse(RefusedAlertsTest::namesSpam, NO);
+    end("spam", "web");
+    world.advance(30);
+    assertThat(messages()).containsExactly("+shop +spam +web", "+shop -web");
+  }
+
+  @Test
+  void theResolvedAlertsThatAGroupStillHasBlockNoNewOne() {
+    refuse(each -> namesSpam(each) || each.alerts().size() > 3, NO);
+    start(1);
+    fire("a", "b", "c", "d", "spam");
+    world.advance(15);
+    end("a", "b", "c", "d", "spam");
+    world.advance(60);
+    fire("shop");
+    world.advance(30);
+    assertThat(alerts())
+        .containsExactlyInAnyOrder("+a", "+b", "+c", "+d", "-a", "-b", "-c", "-d", "+shop");
   }
 
   @Test
@@ -283,6 +309,45 @@ final class RefusedAlertsTest {
     world.advance(30);
     assertThat(alerts()).hasSize(103).doesNotHaveDuplicates();
     assertDeadLetterOf("spam");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aReceiverThatCrashesOnOneAlertGetsTheOthers(int count) {
+    refuse(RefusedAlertsTest::namesSpam, CRASH);
+    start(count);
+    fire("shop", "spam", "web");
+    world.advance(120);
+    assertThat(alerts()).containsExactlyInAnyOrder("+shop", "+web");
+    assertThat(onlyEntry().state()).isEqualTo(OutboxEntry.State.PENDING);
+  }
+
+  @Test
+  void anOutageThatLooksLikeACrashEndsWithOneMessage() {
+    world.answer = _ -> CRASH;
+    start(1);
+    fire(storm(200));
+    world.advance(600);
+    assertThat(world.sent.size()).isLessThan(50);
+    world.answer = _ -> OK;
+    world.advance(100);
+    assertThat(messages()).hasSize(1);
+    assertThat(alerts()).hasSize(200);
+  }
+
+  /// A known limit: see RELIABILITY.md.
+  @Test
+  void aReceiverThatIsUnavailableForOneFiringAlertGetsTheOthersOnlyWhenItEnds() {
+    refuse(
+        RefusedAlertsTest::namesSpam,
+        new SendResult.Retryable(Duration.ZERO, FailureReason.SERVER_ERROR, "503"));
+    start(1);
+    fire("shop", "spam");
+    world.advance(600);
+    assertThat(messages()).isEmpty();
+    end("spam");
+    world.advance(11);
+    assertThat(messages()).containsExactly("+shop");
   }
 
   @Test

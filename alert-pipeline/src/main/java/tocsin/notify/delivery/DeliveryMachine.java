@@ -225,11 +225,10 @@ public final class DeliveryMachine {
     }
     Selection pending = plan.get().outstanding();
     Duration left = untilDeadline();
-    boolean isRefusal = failure.kind() == SendFailure.Kind.PERMANENT;
-    if (plan.get().isSubstitute() && (isRefusal || !sent.isSubstitute())) {
+    if (plan.get().standsInFor(sent)) {
       effects.add(new Effect.PersistFailure(pending, failure, false));
       advance();
-    } else if (!isRefusal && left.isPositive()) {
+    } else if (failure.kind() != SendFailure.Kind.PERMANENT && left.isPositive()) {
       effects.add(new Effect.PersistFailure(pending, failure, false));
       Duration pause =
           Collections.max(List.of(retry.backoff(0.5 + context.jitter()), failure.retryAfter()));

@@ -33,6 +33,14 @@ public sealed interface Plan {
       return extent != Extent.WHOLE;
     }
 
+    /// Whether this is a substitute that is worth trying at once, after `failed` has failed.
+    public boolean standsInFor(Send failed) {
+      return isSubstitute()
+          && (extent != failed.extent
+              || !selection.firing().equals(failed.selection.firing())
+              || !selection.resolved().equals(failed.selection.resolved()));
+    }
+
     Send as(Extent other) {
       return new Send(selection, reason, other, outstanding);
     }

@@ -29,6 +29,8 @@ import tocsin.notify.plan.Plan.Extent;
 ///    halved. An alert that is refused alone is a *suspect*, and is in no part with others.
 /// 4. One suspect is tried alone. Its refusal ends the *round*, and the rest is a dead letter.
 ///
+/// A receiver that keeps breaking off its work gets a round too, but the rest is then retried.
+///
 /// Only this member knows the round. The notification log has each delivered part, so a peer or a
 /// later process sends none of them again.
 public final class Splitter {
@@ -40,6 +42,10 @@ public final class Splitter {
   /// and all alerts are suspects. Higher sends more requests to such a receiver.
   private static final int MAX_REFUSED_ALONE = 4;
 
+  /// How often a request is broken off before that counts as a refusal, once in each flush. Lower
+  /// sends parts during a receiver's restart. Higher delays the other alerts.
+  private static final int BREAKS_BEFORE_PARTS = 8;
+
   /// The one that was tried longest ago comes first.
   private final SequencedSet<Fingerprint> suspects = new LinkedHashSet<>();
 
@@ -49,7 +55,7 @@ public final class Splitter {
   /// What the receiver has refused in this round.
   private final Set<Extent> refused = EnumSet.noneOf(Extent.class);
 
-  /// Whether it has refused anything since the last whole delivery.
+  /// Whether it has refused anything, or accepted only a part, since the last whole delivery.
   private boolean wasRefused;
 
   private boolean leavesDigest;
@@ -60,6 +66,8 @@ public final class Splitter {
   private int partSize = Integer.MAX_VALUE;
   private int refusedAlone;
   private int parts;
+  private int breaks;
+  private boolean hadRound;
 
   /// Chooses the next request. Changes no state.
   ///
@@ -182,10 +190,18 @@ public final class Splitter {
         .anyMatch(id -> !next.firing().contains(id) && !next.resolved().contains(id));
   }
 
-  /// Reports a failure that will be retried. It looks like an outage, in which parts do not help.
-  public void failed(Plan.Send sent) {
-    endRound();
-    failed = Selection.ids(sent.selection().alerts());
+  /// Reports a failure that will be retried.
+  ///
+  /// @param brokeOff whether the receiver read the request and then failed. It may be unable to
+  ///   process one of the alerts, or be down behind a proxy
+  public void failed(Plan.Send sent, Deduplication log, boolean brokeOff) {
+    boolean isInRound = !refused.isEmpty() && sent.isSubstitute();
+    if (brokeOff && (isInRound || (++breaks >= BREAKS_BEFORE_PARTS && !hadRound))) {
+      narrow(sent, log);
+    } else {
+      endRound();
+      failed = Selection.ids(sent.selection().alerts());
+    }
   }
 
   /// Reports the refusal of a digest, which another group may have caused.
@@ -195,13 +211,18 @@ public final class Splitter {
 
   /// Reports a refusal.
   public void refused(Plan.Send sent, Deduplication log) {
+    wasRefused = true;
+    narrow(sent, log);
+  }
+
+  private void narrow(Plan.Send sent, Deduplication log) {
     switch (sent.extent()) {
       case WHOLE, OUTSIDE_DIGEST -> endRound();
       case AS_RESOLVED, CURRENT -> startParts();
       case PART -> parts++;
     }
     refused.add(sent.extent());
-    wasRefused = true;
+    hadRound = true;
     failed = Selection.ids(sent.selection().alerts());
     Set<Fingerprint> outstanding = Selection.ids(log.due(sent.outstanding()));
     suspects.retainAll(outstanding);
@@ -210,12 +231,19 @@ public final class Splitter {
       if (Collections.disjoint(tried, suspects)) {
         partSize = Math.ceilDiv(tried.size(), 2);
       }
-    } else if (!omitsNotified && !tried.containsAll(sent.selection().firing())) {
-      // The notified alerts beside it may be the cause.
+    } else if (!omitsNotified && listsOthers(sent, log)) {
+      // The alerts beside it may be the cause.
       omitsNotified = true;
     } else {
       suspect(tried, outstanding);
     }
+  }
+
+  /// Whether a request for one alert has more alerts than a part needs.
+  private static boolean listsOthers(Plan.Send sent, Deduplication log) {
+    Selection selection = sent.selection();
+    boolean listsResolved = log.sendResolved() && sent.extent() != Extent.PART;
+    return (listsResolved ? selection.alerts().size() : selection.firing().size()) > 1;
   }
 
   private void suspect(Set<Fingerprint> alone, Set<Fingerprint> outstanding) {
@@ -232,10 +260,14 @@ public final class Splitter {
   public void delivered(Plan.Send sent) {
     failed = Set.of();
     if (sent.extent() != Extent.PART) {
-      wasRefused &= sent.isSubstitute();
+      if (!sent.isSubstitute()) {
+        wasRefused = false;
+        breaks = 0;
+      }
       endRound();
       return;
     }
+    wasRefused = true;
     parts++;
     if (!Collections.disjoint(suspects, Selection.ids(sent.selection().alerts()))) {
       suspects.clear();
@@ -254,9 +286,10 @@ public final class Splitter {
   /// Reports a flush, which allows further parts.
   public void flushed() {
     parts = 0;
+    hadRound = false;
   }
 
-  /// Ends the parts, after a dead letter.
+  /// Ends the parts, at a dead letter or a backoff.
   public void endRound() {
     leavesDigest = false;
     refused.clear();
