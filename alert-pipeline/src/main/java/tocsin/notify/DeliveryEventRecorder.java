@@ -212,7 +212,7 @@ final class DeliveryEventRecorder {
       Reported state = state(key);
       if (!cause.equals(state.lastCause)) {
         warn(key, failed.selection(), attempts)
-            .log("Notify attempt failed, will retry later: " + cause);
+            .log("Notify attempt failed, will retry later: " + failure.cause());
       }
       state.lastCause = cause;
       state.failure = failure;

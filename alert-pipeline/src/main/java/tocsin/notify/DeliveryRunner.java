@@ -307,7 +307,12 @@ final class DeliveryRunner implements QueuedDelivery, DeliveryContext {
       case Effect.RenewLease(var unsent) -> lease(unsent);
       case Effect.ReleaseLease(var inDoubt) -> release(inDoubt);
       case Effect.Send send -> send(send.plan());
-      case Effect.WriteLog(var sent, var result) -> writeLog(sent.selection(), result);
+      case Effect.WriteLog(var sent, var result) -> {
+        if (!wasRetryOfDeferred()) {
+          pending.delivered(sent);
+        }
+        writeLog(sent.selection(), result);
+      }
       case Effect.PersistPending(var selection) ->
           store.persistPending(key, selection, state.retry());
       case Effect.PersistFailure failure -> {

@@ -174,6 +174,7 @@ final class PendingNotification {
             open,
             integration.sendResolved(),
             repeatBefore,
+            splitter.unrepeated(),
             store.escalations().acks()::ofAll);
     return plan(
         new PlanInput(
@@ -238,14 +239,23 @@ final class PendingNotification {
     return splitter;
   }
 
-  /// Lets the result of a request decide what the next one has.
+  /// Reports that a plan is delivered, or needs no request.
+  void delivered(Plan.Send request) {
+    splitter.delivered(request, sent());
+  }
+
+  private Deduplication sent() {
+    return Objects.requireNonNull(sent, "a request needs a plan");
+  }
+
+  /// Lets the failure of a request decide what the next one has.
   void answered(Plan.Send request, SendResult result, boolean wasDigest) {
-    Deduplication log = Objects.requireNonNull(sent, "a request needs a plan");
+    Deduplication log = sent();
     switch (result) {
-      case SendResult.Delivered _ -> splitter.delivered(request);
+      case SendResult.Delivered _ -> {}
       case SendResult.Retryable later when later.mayConcernContent() ->
           splitter.failed(request, log, later.brokeOff());
-      case SendResult.Retryable _ -> {}
+      case SendResult.Retryable _ -> splitter.postponed();
       case SendResult.Refused refused when !refused.mayConcernContent() -> splitter.reset();
       case SendResult.Refused _ when wasDigest -> splitter.digestRefused();
       case SendResult.Refused _ -> splitter.refused(request, log);

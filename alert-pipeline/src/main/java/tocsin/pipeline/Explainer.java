@@ -593,12 +593,19 @@ final class Explainer {
         .map(event -> DeliveryStatus.recorded(key.receiver(), event.at()));
   }
 
+  /// @param at the time of the group's last notification, which may be a part without this alert
   private DeliveryStatus sent(LogKey key, Instant at) {
     return recorded(key)
         .or(() -> unreached(key))
         .or(() -> deferred(key))
         .or(() -> truncated(key))
-        .orElseGet(() -> delivered(key, at));
+        .orElseGet(() ->
+            delivered(
+                key,
+                lastDelivery(key)
+                    .map(Event::at)
+                    .filter(own -> own.plus(Replication.CLOCKS_APART).isBefore(at))
+                    .orElse(at)));
   }
 
   /// Empty unless the alert's last call or message is known to have reached nobody.

@@ -253,15 +253,103 @@ final class RefusedAlertsTest {
   }
 
   @Test
-  void aRefusedResolutionBlocksNoOther() {
+  void aRefusedResolutionBlocksNoOtherOnceTheGroupHasEnded() {
     world.answer = _ -> OK;
     start(1);
-    fire("shop", "spam", "web");
+    fire("spam", "web");
     world.advance(15);
     refuse(RefusedAlertsTest::namesSpam, NO);
     end("spam", "web");
     world.advance(30);
-    assertThat(messages()).containsExactly("+shop +spam +web", "+shop -web");
+    assertThat(messages()).containsExactly("+spam +web", "-web");
+  }
+
+  @Test
+  void theResolutionsOfAStormDoNotPageForAFiringAlertAgainAndAgain() {
+    refuse(each -> each.alerts().size() > 4, NO);
+    start(1);
+    fire(storm(12));
+    world.advance(15);
+    end(storm(12));
+    fire("shop");
+    world.advance(300);
+    assertThat(alerts()).containsOnlyOnce("+shop");
+    end("shop");
+    world.advance(30);
+    assertThat(alerts()).hasSize(26).doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aFewResolutionsOfALargeGroupGoTogether() {
+    refuse(each -> each.alerts().size() > 4, NO);
+    start(1);
+    fire(storm(12));
+    world.advance(15);
+    end(storm(3));
+    world.advance(30);
+    assertThat(messages().getLast()).matches("-host00000 -host00001 -host00002 \\+host\\d+");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aRepeatThatIsTooLargeHasEveryAlertOnce(int count) {
+    refuse(each -> each.alerts().size() > 4, NO);
+    start(count);
+    fire(storm(10));
+    world.advance(60);
+    world.sent.clear();
+    world.advance(3700);
+    assertThat(alerts()).hasSize(10).doesNotHaveDuplicates();
+    assertThat(outbox().open()).isEmpty();
+  }
+
+  @Test
+  void earlierRefusalsDoNotLengthenTheBackoffOfANewAlert() {
+    start(1);
+    fire("spam");
+    world.advance(605);
+    refuse(_ -> true, new SendResult.Retryable(Duration.ZERO, FailureReason.OTHER, "no route"));
+    fire("shop");
+    world.advance(5);
+    refuse(RefusedAlertsTest::namesSpam, NO);
+    world.advance(2);
+    assertThat(messages()).containsExactly("+shop");
+  }
+
+  @Test
+  void anAlertThatWasNeverTriedAloneGoesBeforeTheRefusedOnes() {
+    start(1);
+    fire("spam1", "spam2", "spam3", "spam4", "spam5", "spam6", "web");
+    world.advance(45);
+    assertThat(messages()).containsExactly("+web");
+  }
+
+  @Test
+  void aWarningNeverOverwritesTheMessageOfAnUrgentAlert() {
+    world.replacesMessages = true;
+    refuse(each -> each.alerts().size() > 2, NO);
+    Member first = start(1);
+    first.post(
+        world.firing("Down", "a", "severity", "warning"),
+        world.firing("Down", "b", "severity", "warning"),
+        world.firing("Down", "shop", "severity", "critical"));
+    world.advance(45);
+    assertThat(messages()).containsExactly("+a +shop");
+    first.post(world.firing("Down", "web", "severity", "critical"));
+    world.advance(30);
+    assertThat(messages()).containsExactly("+a +shop", "+web");
+  }
+
+  @Test
+  void explainGivesTheTimeOfTheAlertsOwnPart() {
+    Member first = start(1);
+    fire("shop", "spam");
+    world.advance(15);
+    String sent = World.why(first, world.firing("Down", "shop"));
+    fire("web");
+    world.advance(30);
+    assertThat(messages()).containsExactly("+shop", "+web");
+    assertThat(World.why(first, world.firing("Down", "shop"))).startsWith(sent.split(";", 2)[0]);
   }
 
   @Test
@@ -429,7 +517,7 @@ final class RefusedAlertsTest {
     world.advance(15);
     assertThat(world.sent).hasSize(12);
     world.advance(300);
-    assertThat(world.sent).hasSize(12 + 2 * 10);
+    assertThat(world.sent).hasSize(12 + 5 * 10);
 
     world.answer = _ -> OK;
     world.advance(30);

@@ -85,9 +85,12 @@ final class Email implements MessageProvider {
       Map<String, String> headers =
           new MailHeaders(settings, render, content.subject(), from, connection.usesUtf8())
               .build(notification);
+      // A group that is too large is sent in parts, which say more than its summary.
       List<Reply> replies =
-          connection.deliver(
-              headers, content.body(), () -> withLinks(MailBody.summary(render), notification));
+          notification.alerts().size() > 1
+              ? connection.deliver(headers, content.body())
+              : connection.deliver(
+                  headers, content.body(), () -> withLinks(MailBody.summary(render), notification));
       return result(replies, connection.getLastServerResponse().strip(), render);
     } catch (SmtpLogin.UnusableException e) {
       return new Refused(FailureReason.AUTH_ERROR, String.valueOf(e.getMessage()));

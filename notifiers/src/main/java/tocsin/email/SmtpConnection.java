@@ -121,6 +121,11 @@ final class SmtpConnection extends SMTPTransport {
     return awaitingResult && getLastReturnCode() < 400;
   }
 
+  /// Sends the mail.
+  List<Reply> deliver(Map<String, String> headers, MailBody body) throws MessagingException {
+    return transmit(body.toMessage(session, headers));
+  }
+
   /// Sends the mail, with the `shorter` body if the server finds it too large.
   List<Reply> deliver(Map<String, String> headers, MailBody body, Supplier<MailBody> shorter)
       throws MessagingException, IOException {

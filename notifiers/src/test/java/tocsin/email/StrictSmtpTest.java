@@ -178,13 +178,21 @@ final class StrictSmtpTest {
                 "body"))
         .contains("Alert0");
     assertThat(deliver(notifier("to: a@x.test\nhtml: ''"), ALERT)).containsEntry("body", "");
+    var small = notifier("to: a@x.test\nheaders: {X-Small-Mailbox: 'yes'}");
+    for (int length : List.of(15_000, 500_000)) {
+      assertThat(Json.text(deliver(small, Fixtures.group(1, "x".repeat(length))), "body"))
+          .contains("Alert0", "http://am.example:9093", "size limit");
+    }
+  }
+
+  @Test
+  void aGroupThatIsTooLargeIsRefusedSoThatItGoesInParts() throws Exception {
+    start(false);
+    var small = notifier("to: a@x.test\nheaders: {X-Small-Mailbox: 'yes'}");
     for (int alerts : List.of(3, 100)) {
-      Map<String, Object> mail =
-          deliver(
-              notifier("to: a@x.test\nheaders: {X-Small-Mailbox: 'yes'}"),
-              Fixtures.group(alerts, "x".repeat(5_000)));
-      assertThat(Json.text(mail, "body"))
-          .contains("Alert" + (alerts - 1), "http://am.example:9093", "size limit");
+      assertThat(small.send(SendRequest.first(Fixtures.group(alerts, "x".repeat(5_000)))))
+          .isInstanceOfSatisfying(
+              Refused.class, refused -> assertThat(refused.cause()).contains("552"));
     }
   }
 }

@@ -215,7 +215,8 @@ public final class DeliveryMachine {
     if (!(phase instanceof Sending(var sent, boolean superseded))) {
       return;
     }
-    retry = retry.failed();
+    boolean isRefusal = failure.kind() == SendFailure.Kind.PERMANENT;
+    retry = isRefusal ? retry.failed().responded() : retry.failed();
     boolean inDoubt = mayHaveArrived(sent.selection(), failure);
     effects.add(
         new Effect.ReleaseLease(inDoubt ? Optional.of(sent.selection()) : Optional.empty()));
@@ -228,7 +229,8 @@ public final class DeliveryMachine {
     if (plan.get().standsInFor(sent)) {
       effects.add(new Effect.PersistFailure(pending, failure, false));
       advance();
-    } else if (failure.kind() != SendFailure.Kind.PERMANENT && left.isPositive()) {
+    } else if (!isRefusal && left.isPositive()) {
+      retry = retry.backedOff();
       effects.add(new Effect.PersistFailure(pending, failure, false));
       Duration pause =
           Collections.max(List.of(retry.backoff(0.5 + context.jitter()), failure.retryAfter()));
@@ -267,7 +269,9 @@ public final class DeliveryMachine {
     Optional<Plan.Send> next = proceedOrFinish();
     if (next.isPresent()) {
       // What a substitute has left out keeps its deadline and the timer of its fallback.
-      if (!sent.isSubstitute()) {
+      if (sent.isSubstitute()) {
+        retry = retry.responded();
+      } else {
         restart();
         effects.add(new Effect.ClearEntry());
       }

@@ -18,12 +18,14 @@ import tocsin.nflog.LogEntry;
 /// @param last the notification log entry
 /// @param open alerts that the receiver has, or may have, seen firing and not resolved
 /// @param repeatBefore a notification older than this is repeated
+/// @param unrepeated alerts that are repeated in any case, because a repeat in parts lacks them
 /// @param acknowledgement gives an acknowledgement if every one of these alerts has one
 public record Deduplication(
     Optional<LogEntry> last,
     Set<Fingerprint> open,
     boolean sendResolved,
     Instant repeatBefore,
+    Set<Fingerprint> unrepeated,
     Function<List<Alert>, Optional<Acknowledgement>> acknowledgement) {
   /// Why these alerts must be sent, if they must.
   public Optional<SendReason> sendReason(Set<Fingerprint> firing, Set<Fingerprint> resolved) {
@@ -41,7 +43,9 @@ public record Deduplication(
     if (sendResolved && !entry.resolved().containsAll(resolved)) {
       return Optional.of(SendReason.SOME_RESOLVED);
     }
-    return isRepeatDue() ? Optional.of(SendReason.REPEAT) : Optional.empty();
+    return isRepeatDue() || !Collections.disjoint(unrepeated, firing)
+        ? Optional.of(SendReason.REPEAT)
+        : Optional.empty();
   }
 
   /// Whether the last notification is old enough to be repeated.
@@ -62,6 +66,7 @@ public record Deduplication(
       return sendResolved && last.filter(entry -> entry.resolved().contains(id)).isEmpty();
     }
     return selection.unsent().contains(id)
+        || unrepeated.contains(id)
         || (isRepeatDue() && acknowledgement.apply(List.of(alert)).isEmpty());
   }
 

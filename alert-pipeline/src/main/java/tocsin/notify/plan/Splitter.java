@@ -1,18 +1,21 @@
 package tocsin.notify.plan;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.alert.Severity;
 import tocsin.duration.Instants;
@@ -38,8 +41,8 @@ public final class Splitter {
   /// more of it to the next flush.
   static final int MAX_PARTS = 32;
 
-  /// After this many alerts in a row were refused alone, the receiver seems to refuse everything,
-  /// and all alerts are suspects. Higher sends more requests to such a receiver.
+  /// A round ends once this many alerts in a row were refused alone, because the receiver seems to
+  /// refuse everything. Higher sends more requests to such a receiver.
   private static final int MAX_REFUSED_ALONE = 4;
 
   /// How often a request is broken off before that counts as a refusal, once in each flush. Lower
@@ -52,11 +55,21 @@ public final class Splitter {
   /// The alerts of the last request, if it failed.
   private Set<Fingerprint> failed = Set.of();
 
+  /// The alerts of a repeat that its delivered parts lack. The log's entry no longer calls for
+  /// them.
+  private final Set<Fingerprint> unrepeated = new HashSet<>();
+
   /// What the receiver has refused in this round.
   private final Set<Extent> refused = EnumSet.noneOf(Extent.class);
 
   /// Whether it has refused anything, or accepted only a part, since the last whole delivery.
   private boolean wasRefused;
+
+  /// Whether it seems to refuse everything, so that a round begins with single alerts.
+  private boolean refusesAll;
+
+  /// Whether the last request was refused, and not merely failed.
+  private boolean followsRefusal;
 
   private boolean leavesDigest;
 
@@ -87,9 +100,13 @@ public final class Splitter {
         return current.get();
       }
     }
-    return refused.isEmpty() || parts >= MAX_PARTS
+    boolean isOnlyRecorded = whole.selection().firing().isEmpty() && !input.log().sendResolved();
+    return refused.isEmpty()
+            || parts >= MAX_PARTS
+            || refusedAlone >= MAX_REFUSED_ALONE
+            || isOnlyRecorded
         ? whole
-        : part(whole.selection(), input.log(), replacesMessages && !omitsNotified).orElse(whole);
+        : part(whole.selection(), input.log(), replacesMessages).orElse(whole);
   }
 
   /// Empty unless alerts of the failed request have ended, and others are to be sent.
@@ -100,7 +117,7 @@ public final class Splitter {
       return Optional.empty();
     }
     Set<Fingerprint> listed = endedBesideOthers(whole.selection());
-    if (wasRefused
+    if (followsRefusal
         && input.log().sendResolved()
         && !listed.isEmpty()
         && !refused.contains(Extent.AS_RESOLVED)) {
@@ -130,52 +147,81 @@ public final class Splitter {
         whole.late().stream().filter(alert -> alert.endsAt().isAfter(firstStart)).toList());
   }
 
-  private Optional<Plan.Send> part(Selection whole, Deduplication log, boolean listsNotified) {
-    List<Fingerprint> notified =
+  private Optional<Plan.Send> part(Selection whole, Deduplication log, boolean replacesMessages) {
+    List<Alert> notified =
         whole.firingAlerts().stream()
-            .map(Alert::fingerprint)
-            .filter(id -> !whole.unsent().contains(id) && !suspects.contains(id))
+            .filter(alert -> !whole.unsent().contains(alert.fingerprint()) && !isSuspect(alert))
             .toList();
     // A message without a firing alert says that the group is resolved.
     boolean stillFires = !whole.isAllResolved() || !whole.omitted().keepOpen().isEmpty();
-    List<Fingerprint> sendable =
-        log.due(whole).stream()
-            .filter(alert -> !alert.isResolved(whole.at()) || !stillFires || !notified.isEmpty())
-            .sorted(mostUrgentFirst(whole))
-            .map(Alert::fingerprint)
-            .toList();
-    Set<Fingerprint> chosen = choose(sendable);
+    List<Alert> due = log.due(whole);
+    if (stillFires && (notified.isEmpty() || !fitsResolutions(due, whole))) {
+      due = due.stream().filter(alert -> !alert.isResolved(whole.at())).toList();
+    }
+    List<Alert> chosen = choose(due, whole);
     if (chosen.isEmpty()) {
       return Optional.empty();
     }
-    if (listsNotified) {
-      chosen.addAll(notified);
-    } else if (stillFires && Collections.disjoint(chosen, whole.firing())) {
-      chosen.add(notified.getFirst());
+    Set<Fingerprint> ids = Selection.ids(chosen);
+    if (replacesMessages && !(omitsNotified && chosen.stream().allMatch(Splitter::isUrgent))) {
+      ids.addAll(Selection.ids(notified));
+    } else if (stillFires && Collections.disjoint(ids, whole.firing())) {
+      ids.add(Collections.max(notified, mostUrgentFirst(whole)).fingerprint());
     }
-    Selection part = log.part(whole, chosen);
+    Selection part = log.part(whole, ids);
     return log.sendReason(part.firing(), part.resolved())
         .map(reason -> new Plan.Send(part, reason).as(Extent.PART));
   }
 
-  private Set<Fingerprint> choose(List<Fingerprint> sendable) {
-    var chosen = new HashSet<Fingerprint>();
-    sendable.stream()
-        .filter(Predicate.not(suspects::contains))
-        .limit(partSize)
-        .forEach(chosen::add);
-    if (chosen.isEmpty() && refusedAlone == 0) {
-      suspects.stream().filter(Set.copyOf(sendable)::contains).limit(1).forEach(chosen::add);
-    }
-    return chosen;
+  /// Whether a part may have resolutions while the group fires. They go with a firing alert that is
+  /// due, or all at once with a notified one, which several parts would page for again and again.
+  private boolean fitsResolutions(List<Alert> due, Selection whole) {
+    Set<Fingerprint> late = Selection.ids(whole.late());
+    List<Alert> others =
+        due.stream()
+            .filter(alert -> !isSuspect(alert) && !late.contains(alert.fingerprint()))
+            .toList();
+    return others.size() <= partSize
+        || others.stream().anyMatch(alert -> !alert.isResolved(whole.at()));
   }
 
-  /// Firing alerts by severity, then resolutions, and then the alerts that ended undelivered.
+  private List<Alert> choose(List<Alert> due, Selection whole) {
+    List<Alert> chosen =
+        due.stream()
+            .filter(alert -> !isSuspect(alert))
+            .sorted(mostUrgentFirst(whole))
+            .limit(partSize)
+            .toList();
+    if (!chosen.isEmpty() || refusedAlone > 0) {
+      return chosen;
+    }
+    Map<Fingerprint, Alert> byId = Maps.uniqueIndex(due, Alert::fingerprint);
+    return suspects.stream().flatMap(id -> Stream.ofNullable(byId.get(id))).limit(1).toList();
+  }
+
+  private boolean isSuspect(Alert alert) {
+    return suspects.contains(alert.fingerprint());
+  }
+
+  private static boolean isUrgent(Alert alert) {
+    return Severity.of(alert.labels()).isUrgent();
+  }
+
+  /// Firing alerts, then resolutions, and then the alerts that ended undelivered. Among each, the
+  /// most severe and then the newest come first.
   private static Comparator<Alert> mostUrgentFirst(Selection whole) {
     Set<Fingerprint> late = Selection.ids(whole.late());
+    var ranks = new HashMap<String, Integer>();
     return Comparator.comparing((Alert alert) -> late.contains(alert.fingerprint()))
         .thenComparing(alert -> alert.isResolved(whole.at()))
-        .thenComparing(alert -> Severity.rank(alert.labels().get("severity")));
+        .thenComparing(
+            alert -> ranks.computeIfAbsent(alert.labels().get("severity"), Severity::rank))
+        .thenComparing(Alert::startsAt, Comparator.reverseOrder());
+  }
+
+  /// The alerts that still need the repeat which a delivered part has begun.
+  public Set<Fingerprint> unrepeated() {
+    return Set.copyOf(unrepeated);
   }
 
   /// What the outbox should hold of a notification. After a refusal, that is only its due alerts,
@@ -195,13 +241,23 @@ public final class Splitter {
   /// @param brokeOff whether the receiver read the request and then failed. It may be unable to
   ///   process one of the alerts, or be down behind a proxy
   public void failed(Plan.Send sent, Deduplication log, boolean brokeOff) {
+    followsRefusal = false;
     boolean isInRound = !refused.isEmpty() && sent.isSubstitute();
     if (brokeOff && (isInRound || (++breaks >= BREAKS_BEFORE_PARTS && !hadRound))) {
       narrow(sent, log);
+      if (refusesAll && sent.extent() == Extent.PART) {
+        // It is probably down, and gets only one further request in each flush.
+        refusedAlone = MAX_REFUSED_ALONE;
+      }
     } else {
       endRound();
       failed = Selection.ids(sent.selection().alerts());
     }
+  }
+
+  /// Reports a failure that the contents cannot have caused, such as a rate limit.
+  public void postponed() {
+    followsRefusal = false;
   }
 
   /// Reports the refusal of a digest, which another group may have caused.
@@ -212,6 +268,7 @@ public final class Splitter {
   /// Reports a refusal.
   public void refused(Plan.Send sent, Deduplication log) {
     wasRefused = true;
+    followsRefusal = true;
     narrow(sent, log);
   }
 
@@ -224,41 +281,43 @@ public final class Splitter {
     refused.add(sent.extent());
     hadRound = true;
     failed = Selection.ids(sent.selection().alerts());
-    Set<Fingerprint> outstanding = Selection.ids(log.due(sent.outstanding()));
-    suspects.retainAll(outstanding);
-    Set<Fingerprint> tried = Selection.ids(log.due(sent.selection()));
+    suspects.retainAll(Selection.ids(log.due(sent.outstanding())));
+    List<Alert> tried = log.due(sent.selection());
+    Selection selection = sent.selection();
+    if (sent.extent() != Extent.PART
+        && tried.size() < (log.sendResolved() ? selection.alerts() : selection.firing()).size()) {
+      // The alerts that it only lists may be the cause, so the first part has all due ones.
+      return;
+    }
     if (tried.size() > 1) {
-      if (Collections.disjoint(tried, suspects)) {
-        partSize = Math.ceilDiv(tried.size(), 2);
+      if (tried.stream().noneMatch(this::isSuspect)) {
+        partSize = Math.min(partSize, Math.ceilDiv(tried.size(), 2));
       }
-    } else if (!omitsNotified && listsOthers(sent, log)) {
-      // The alerts beside it may be the cause.
+    } else if (!omitsNotified && selection.firing().size() > 1 && isUrgent(tried.getFirst())) {
       omitsNotified = true;
     } else {
-      suspect(tried, outstanding);
+      suspect(tried.getFirst().fingerprint());
     }
   }
 
-  /// Whether a request for one alert has more alerts than a part needs.
-  private static boolean listsOthers(Plan.Send sent, Deduplication log) {
-    Selection selection = sent.selection();
-    boolean listsResolved = log.sendResolved() && sent.extent() != Extent.PART;
-    return (listsResolved ? selection.alerts().size() : selection.firing().size()) > 1;
-  }
-
-  private void suspect(Set<Fingerprint> alone, Set<Fingerprint> outstanding) {
-    if (++refusedAlone == MAX_REFUSED_ALONE) {
-      suspects.addAll(outstanding);
-    }
-    alone.forEach(suspects::addLast);
+  private void suspect(Fingerprint alert) {
+    suspects.addLast(alert);
+    unrepeated.remove(alert);
+    refusesAll |= ++refusedAlone == MAX_REFUSED_ALONE;
     omitsNotified = false;
     // One more alert shows whether the receiver accepts any.
     partSize = 1;
   }
 
   /// Reports a delivery by this member.
-  public void delivered(Plan.Send sent) {
+  ///
+  /// @param log what the request was compared with
+  public void delivered(Plan.Send sent, Deduplication log) {
+    boolean wasAlone = refusedAlone > 0 || refusesAll;
     failed = Set.of();
+    followsRefusal = false;
+    refusesAll = false;
+    unrepeated.clear();
     if (sent.extent() != Extent.PART) {
       if (!sent.isSubstitute()) {
         wasRefused = false;
@@ -269,10 +328,16 @@ public final class Splitter {
     }
     wasRefused = true;
     parts++;
-    if (!Collections.disjoint(suspects, Selection.ids(sent.selection().alerts()))) {
+    Set<Fingerprint> due = Selection.ids(log.due(sent.outstanding()));
+    for (Fingerprint id : sent.selection().omitted().withheld()) {
+      if (due.contains(id) && !sent.outstanding().unsent().contains(id) && !suspects.contains(id)) {
+        unrepeated.add(id);
+      }
+    }
+    if (sent.selection().alerts().stream().anyMatch(this::isSuspect)) {
       suspects.clear();
     }
-    if (refusedAlone > 0) {
+    if (wasAlone) {
       refusedAlone = 0;
       partSize = Integer.MAX_VALUE;
     }
@@ -280,6 +345,8 @@ public final class Splitter {
 
   /// Reports a delivery by a peer, which counts towards the limit of the flush.
   public void peerDelivered() {
+    unrepeated.clear();
+    refusesAll = false;
     parts++;
   }
 
@@ -298,12 +365,13 @@ public final class Splitter {
 
   private void startParts() {
     omitsNotified = false;
-    partSize = Integer.MAX_VALUE;
+    partSize = refusesAll ? 1 : Integer.MAX_VALUE;
     refusedAlone = 0;
   }
 
   /// Has the whole notification sent next, as after a reload or a manual retry.
   public void reset() {
+    refusesAll = false;
     endRound();
     suspects.clear();
     failed = Set.of();

@@ -90,6 +90,7 @@ final class PlannerTest {
                 last.map(LogEntry::awaited).orElse(Set.of()),
                 sendResolved,
                 Instant.EPOCH,
+                Set.of(),
                 _ -> Optional.empty()),
             closesIncidents,
             NOW),

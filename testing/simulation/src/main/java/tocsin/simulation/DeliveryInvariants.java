@@ -174,8 +174,11 @@ final class DeliveryInvariants {
       return;
     }
     if (request.firing().stream()
-        .anyMatch(
-            alert -> before.resolved().contains(alert) && !lastFault.isAfter(alert.start()))) {
+        .anyMatch(alert ->
+            before.resolved().contains(alert)
+                && !lastFault.isAfter(alert.start())
+                && !(before.response() instanceof SendResult.Retryable
+                    && answersRefusal(before, alert)))) {
       violated(Invariant.NO_FIRING_AFTER_RESOLUTION, before, request);
     }
     if (request.endpoint().incidents()
@@ -231,10 +234,22 @@ final class DeliveryInvariants {
   }
 
   /// After a cluster fault, a member that never saw an alert firing may be the first to report it,
-  /// as resolved.
+  /// as resolved. So is an ended alert whose firing the receiver has just refused.
   private boolean announces(Request request, Episode alert) {
     return request.firing().contains(alert)
-        || (request.resolved().contains(alert) && lastFault.isAfter(alert.start()));
+        || (request.resolved().contains(alert)
+            && (lastFault.isAfter(alert.start()) || answersRefusal(request, alert)));
+  }
+
+  /// Whether the sender's previous request for this key had the alert as firing, and was refused.
+  /// The next one lists it as resolved, as Alertmanager's does.
+  private boolean answersRefusal(Request request, Episode alert) {
+    return requests.subList(0, requests.indexOf(request)).reversed().stream()
+        .filter(each -> each.hasKeyOf(request) && each.member().equals(request.member()))
+        .findFirst()
+        .filter(last -> last.response() instanceof SendResult.Refused)
+        .filter(last -> last.firing().contains(alert))
+        .isPresent();
   }
 
   private boolean needsResolution(Endpoint endpoint, Episode alert) {

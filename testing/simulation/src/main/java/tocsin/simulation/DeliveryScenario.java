@@ -372,7 +372,12 @@ final class DeliveryScenario {
               : 0;
     }
     if (quiet < QUIET_ROUNDS) {
-      invariants.violated(Invariant.PERMITS_RETURNED, "the outbox did not drain");
+      invariants.violated(
+          Invariant.PERMITS_RETURNED,
+          "the outbox did not drain",
+          cluster.live().values().stream()
+              .map(member -> member.pipeline().notifications().outboxEntries().open())
+              .toList());
     }
   }
 

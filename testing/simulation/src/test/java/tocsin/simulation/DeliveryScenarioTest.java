@@ -34,7 +34,7 @@ final class DeliveryScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {633, 802, 3260, 3406, 3669, 4974, 6628})
+  @ValueSource(longs = {228, 347, 633, 802, 997, 3260, 3406, 3669, 4974, 6628})
   void seedsThatFoundFaultsPass(long seed) {
     assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
   }
