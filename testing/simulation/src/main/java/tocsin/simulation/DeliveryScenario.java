@@ -35,6 +35,10 @@ final class DeliveryScenario {
   private static final int MAX_DRAIN_ROUNDS = 600;
   private static final int QUIET_ROUNDS = 10;
 
+  /// A member whose disk was full stands aside for a minute. Until it is back, no member resolves
+  /// the groups that a reload has removed.
+  private static final int QUIET_ROUNDS_AFTER_FULL_DISK = 45;
+
   /// Rounds for an outage to end, for its backoff, and for the slowest rate limit.
   private static final int UNBLOCKED_ROUNDS = 200;
 
@@ -349,8 +353,9 @@ final class DeliveryScenario {
   /// Runs until all groups and outboxes are empty. Dead letters are retried, as an operator would.
   /// A permit that is never returned blocks a queue here.
   private void drain() {
+    int enough = enabled.contains(Fault.FULL_DISK) ? QUIET_ROUNDS_AFTER_FULL_DISK : QUIET_ROUNDS;
     int quiet = 0;
-    for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < QUIET_ROUNDS; round++) {
+    for (int round = 0; round < MAX_DRAIN_ROUNDS && quiet < enough; round++) {
       if (round % QUIET_ROUNDS == QUIET_ROUNDS - 1) {
         // Prometheus also resends resolved alerts.
         alerts.values().stream()
@@ -371,7 +376,7 @@ final class DeliveryScenario {
               ? quiet + 1
               : 0;
     }
-    if (quiet < QUIET_ROUNDS) {
+    if (quiet < enough) {
       invariants.violated(
           Invariant.PERMITS_RETURNED,
           "the outbox did not drain",

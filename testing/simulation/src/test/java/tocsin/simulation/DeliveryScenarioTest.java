@@ -34,7 +34,7 @@ final class DeliveryScenarioTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {228, 347, 633, 802, 997, 3260, 3406, 3669, 4974, 6628})
+  @ValueSource(longs = {228, 347, 377, 633, 802, 997, 3260, 3406, 3669, 4974, 6628})
   void seedsThatFoundFaultsPass(long seed) {
     assertThat(DeliveryScenario.run(seed, _ -> {}).violations()).isEmpty();
   }
@@ -44,6 +44,14 @@ final class DeliveryScenarioTest {
   void seedsWithRefusalsThatFoundFaultsPass(long seed) {
     assertThat(DeliveryScenario.run(seed, ContentFilter.random(seed), _ -> {}).violations())
         .isEmpty();
+  }
+
+  /// A known failure, listed in `docs/internals/rare-faults.md`. Each side of a partition has
+  /// another alert in doubt, and the merge of their leases keeps only one side's.
+  @Test
+  void anAlertInDoubtOnTheLosingSideOfAPartitionGetsNoResolution() {
+    assertThat(DeliveryScenario.run(494, _ -> {}).violations())
+        .containsOnlyKeys(DeliveryInvariants.Invariant.RESOLUTION_DELIVERED);
   }
 
   @Test
