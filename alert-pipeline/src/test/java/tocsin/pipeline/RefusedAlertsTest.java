@@ -580,7 +580,7 @@ final class RefusedAlertsTest {
 
   @Test
   void anAlertThatIsGivenUpSendsNoOtherToTheFallback() {
-    policy(Duration.ofHours(24), new DeliveryPolicy.Fallback("chat", Duration.ofSeconds(300)));
+    policy(Duration.ofHours(24), new DeliveryPolicy.Fallback("chat", Duration.ofMinutes(5)));
     start(1);
     fire("spam");
     world.advance(15);

@@ -202,7 +202,8 @@ final class SmtpConnection extends SMTPTransport {
 
   /// A mail's end needs no `RSET`, whose error would hide the refusal of a server that has hung up.
   @Override
-  public synchronized void issueCommand(String command, int expected) throws MessagingException {
+  @SuppressWarnings("UnsynchronizedOverridesSynchronized") // one thread uses a connection
+  public void issueCommand(String command, int expected) throws MessagingException {
     if (!(awaitingResult && command.equals("RSET"))) {
       super.issueCommand(command, expected);
     }
