@@ -280,6 +280,21 @@ final class RefusedAlertsTest {
   }
 
   @Test
+  void anEndedStormThatIsTooLargeStaysInTheOutboxWhileANewAlertFires() {
+    world.answer = _ -> new SendResult.Refused(FailureReason.AUTH_ERROR, "401");
+    start(1);
+    fire(storm(40));
+    world.advance(15);
+    end(storm(40));
+    world.advance(30);
+    refuse(each -> each.alerts().size() > 4, NO);
+    fire("shop");
+    world.advance(300);
+    assertThat(messages()).containsExactly("+shop");
+    assertThat(onlyEntry().firing()).hasSize(40);
+  }
+
+  @Test
   void aFewResolutionsOfALargeGroupGoTogether() {
     refuse(each -> each.alerts().size() > 4, NO);
     start(1);

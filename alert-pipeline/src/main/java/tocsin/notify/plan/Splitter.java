@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.alert.Severity;
@@ -155,10 +156,8 @@ public final class Splitter {
     // A message without a firing alert says that the group is resolved.
     boolean stillFires = !whole.isAllResolved() || !whole.omitted().keepOpen().isEmpty();
     List<Alert> due = log.due(whole);
-    if (stillFires && (notified.isEmpty() || !fitsResolutions(due, whole))) {
-      due = due.stream().filter(alert -> !alert.isResolved(whole.at())).toList();
-    }
-    List<Alert> chosen = choose(due, whole);
+    List<Alert> chosen =
+        choose(stillFires ? besideFiring(due, whole, !notified.isEmpty()) : due, whole);
     if (chosen.isEmpty()) {
       return Optional.empty();
     }
@@ -173,16 +172,21 @@ public final class Splitter {
         .map(reason -> new Plan.Send(part, reason).as(Extent.PART));
   }
 
-  /// Whether a part may have resolutions while the group fires. They go with a firing alert that is
-  /// due, or all at once with a notified one, which several parts would page for again and again.
-  private boolean fitsResolutions(List<Alert> due, Selection whole) {
+  /// The due alerts that a part may have while the group fires. Resolutions go with a firing alert
+  /// that is due, or all at once with a notified one, which several parts would page for again and
+  /// again. A late alert waits if its resolution would.
+  private List<Alert> besideFiring(List<Alert> due, Selection whole, boolean hasNotified) {
     Set<Fingerprint> late = Selection.ids(whole.late());
-    List<Alert> others =
-        due.stream()
-            .filter(alert -> !isSuspect(alert) && !late.contains(alert.fingerprint()))
-            .toList();
-    return others.size() <= partSize
-        || others.stream().anyMatch(alert -> !alert.isResolved(whole.at()));
+    Predicate<Alert> isLate = alert -> late.contains(alert.fingerprint());
+    Predicate<Alert> isResolved = alert -> alert.isResolved(whole.at());
+    List<Alert> others = due.stream().filter(alert -> !isSuspect(alert)).toList();
+    long resolutions = others.stream().filter(isResolved).count();
+    long ended = resolutions + others.stream().filter(isLate).count();
+    boolean sendsResolutions = hasNotified && (resolutions <= partSize || ended < others.size());
+    return due.stream()
+        .filter(alert -> sendsResolutions || !isResolved.test(alert))
+        .filter(alert -> ended <= partSize || !isLate.test(alert))
+        .toList();
   }
 
   private List<Alert> choose(List<Alert> due, Selection whole) {
