@@ -183,7 +183,10 @@ final class DeliveryScenario {
     var firing = new LinkedHashSet<Episode>();
     var resolved = new LinkedHashSet<Episode>();
     for (Alert alert : notification.alerts()) {
-      (alert.isResolved(notification.now()) ? resolved : firing).add(alerts.get(alert.labels()));
+      // A digest can have an alarm beside other alerts.
+      if (!AlarmLabels.isAlarm(alert.labels())) {
+        (alert.isResolved(notification.now()) ? resolved : firing).add(alerts.get(alert.labels()));
+      }
     }
     var request =
         new Request(
