@@ -7,10 +7,10 @@ const FILLERS = new Set("a an and are can do does how i in is it my of the to wa
 const WEIGHTS = [[/^(guides|tutorials|concepts)\//, 1], [/^(reference\/|differences|project\/(deploy|RELIABILITY|index))/, 0.8], [/./, 0.4]];
 
 const field = document.querySelector("input[name=q]");
-const sections = SECTIONS.map((section) => ({
-  ...section,
-  weight: WEIGHTS.find(([path]) => path.test(section.href))[1],
-  lower: { page: section.page.toLowerCase(), heading: section.heading.toLowerCase(), text: section.text.toLowerCase() },
+const sections = SECTIONS.map(([href, page, heading, text, defines]) => ({
+  href, page, heading, text, defines,
+  weight: WEIGHTS.find(([path]) => path.test(href))[1],
+  lower: { page: page.toLowerCase(), heading: heading.toLowerCase(), text: text.toLowerCase() },
 }));
 
 // "rotate" also finds "rotating" and "rotation".

@@ -30,7 +30,10 @@ final class Site {
   private final Mustache template =
       new DefaultMustacheFactory(RESOURCES + "manual").compile("page.mustache");
   private final SortedMap<String, byte[]> files = new TreeMap<>();
+
+  /// The rows that `search.js` reads: link, page, heading, text, and the name that it defines.
   private final ArrayNode index = JsonNodeFactory.instance.arrayNode();
+
   private final String version;
 
   private Site(String version) {
@@ -84,20 +87,20 @@ final class Site {
     if (article.source().isMarkdown()) {
       for (Article.Section section : article.sections()) {
         index
-            .addObject()
-            .put("href", address + (section.level() > 1 ? "#" + section.anchor() : ""))
-            .put("page", article.title())
-            .put("heading", section.heading())
-            .put("text", section.text().toString().strip());
+            .addArray()
+            .add(address + (section.level() > 1 ? "#" + section.anchor() : ""))
+            .add(article.title())
+            .add(section.heading())
+            .add(section.text().toString().strip());
       }
       for (Article.Definition each : article.definitions()) {
         index
-            .addObject()
-            .put("href", address + "#" + each.anchor())
-            .put("page", article.title())
-            .put("heading", each.section())
-            .put("defines", each.name())
-            .put("text", each.text());
+            .addArray()
+            .add(address + "#" + each.anchor())
+            .add(article.title())
+            .add(each.section())
+            .add(each.text())
+            .add(each.name());
       }
     }
   }

@@ -41,7 +41,7 @@ final class SiteWriterTest {
         .contains("run: &lt;script&gt;\n```\n</code>");
     assertThat(site.resolve("search-index.js"))
         .content()
-        .contains("\"heading\":\"A flag: x\",\"text\":\"See the files.\"");
+        .contains("\"A flag: x\",\"See the files.\"]");
   }
 
   @Test
