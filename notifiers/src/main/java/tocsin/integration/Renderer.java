@@ -59,7 +59,7 @@ public final class Renderer implements BoundTemplates {
 
   /// A renderer for the alerts of a webhook payload.
   public Renderer forPayload(WebhookBody body) {
-    Renderer other = about(body.told());
+    Renderer other = about(body.sent());
     other.words = defaults.wording().about(other.notification, body.truncated());
     return other;
   }

@@ -48,7 +48,7 @@ public final class WebhookBody {
   }
 
   /// The notification with only the alerts that the payload includes.
-  public Notification told() {
+  public Notification sent() {
     return notification.with(alerts);
   }
 
@@ -60,7 +60,7 @@ public final class WebhookBody {
   /// Encodes the payload with this `version` field, and with `metadata` unless it is empty.
   public byte[] bytes(String version, Map<String, String> metadata) {
     Map<String, Object> payload =
-        TemplateWording.facts(told(), notification.routeLabels(), externalUrl).payload(truncated());
+        TemplateWording.facts(sent(), notification.routeLabels(), externalUrl).payload(truncated());
     payload.put("version", version);
     if (!metadata.isEmpty()) {
       payload.put("metadata", metadata);
