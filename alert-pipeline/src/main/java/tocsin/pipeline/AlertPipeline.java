@@ -656,6 +656,13 @@ public final class AlertPipeline {
     return store(late.raised(raised, arrivals));
   }
 
+  /// An alert that inhibits a stored one now.
+  public Optional<Labels> inhibitorOf(Labels alert) {
+    return alerts.get(alert.fingerprint()) == null
+        ? Optional.empty()
+        : inhibitor.muting(alert, loop.now()).map(alerts::get).map(Alert::labels);
+  }
+
   /// Announces that rules keep these alerts firing only because late samples may come. Until a
   /// later version fires, they inhibit nothing, and cause no first notification or escalation step.
   ///

@@ -2,8 +2,12 @@ package tocsin.rules;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import tocsin.alert.Alert;
+import tocsin.labels.Labels;
 
 /// Receives the alerts of rules: the local pipeline or external Alertmanagers.
 @FunctionalInterface
@@ -17,11 +21,27 @@ public interface AlertSink {
     accept(List.of(alarm));
   }
 
-  /// Accepts incidents that were found in a backlog or in missed evaluations, and that ended before
-  /// they were sent as firing. Each is a resolved alert with its original start and end. For one
-  /// label set, the calls of both methods come in the order of the incidents. Does not block.
-  ///
-  /// By default, each incident is passed to [#accept] as firing and then as resolved.
+  /// Accepts what rules send at one time. By default, the parts that an Alertmanager understands
+  /// are passed to the other methods, in as few calls as their order allows. Does not block.
+  default void acceptChanges(AlertChanges changes) {
+    var pending = new ArrayList<>(changes.ended());
+    Set<Labels> ended = pending.stream().map(Alert::labels).collect(Collectors.toSet());
+    boolean reopens = changes.current().stream().map(Alert::labels).anyMatch(ended::contains);
+    if (!pending.isEmpty() && (reopens || !changes.missed().isEmpty())) {
+      accept(changes.ended());
+      pending.clear();
+    }
+    if (!changes.missed().isEmpty()) {
+      acceptMissed(changes.missed());
+    }
+    pending.addAll(changes.current());
+    if (!pending.isEmpty()) {
+      accept(pending);
+    }
+  }
+
+  /// Accepts [missed incidents][AlertChanges#missed]. By default, each is passed to [#accept] as
+  /// firing and then as resolved. Does not block.
   default void acceptMissed(List<Alert> incidents) {
     for (Alert incident : incidents) {
       Instant before = incident.updatedAt().minusMillis(1);
@@ -39,22 +59,4 @@ public interface AlertSink {
       accept(List.of(incident));
     }
   }
-
-  /// Accepts missed incidents of alerts that have been sent as firing again since. They belong in
-  /// the history, and must not end those alerts. By default, they are ignored. Does not block.
-  default void acceptOvertaken(List<Alert> incidents) {}
-
-  /// Announces that these alerts have ended on the samples so far, although [#accept] is about to
-  /// get them as firing, with the same update time. Their resolution waits for late samples. Each
-  /// has the end that it would get. By default, this is ignored. Does not block.
-  default void held(List<Alert> alerts) {}
-
-  /// Announces that these alerts, which [#accept] is about to get as firing, have fired at times
-  /// when it did not get them, or they were held. By default, this is ignored. Does not block.
-  default void foundLate(List<Alert> alerts) {}
-
-  /// Announces the recent incidents of alerts after a rewind, oldest first, before the other
-  /// methods get what follows from them. Several may have been sent as one, and one that was sent
-  /// without having begun lasts a millisecond. By default, this is ignored. Does not block.
-  default void rewound(List<Alert> incidents) {}
 }

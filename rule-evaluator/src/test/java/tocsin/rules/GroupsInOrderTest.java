@@ -114,6 +114,34 @@ class GroupsInOrderTest {
   }
 
   @Test
+  void anEndWaitsForTheLastAlertingRuleAndAFiringAlertDoesNot() {
+    world.run(
+        """
+        groups:
+        - name: g
+          interval: 10m
+          rules:
+          - {alert: Site, expr: x}
+          - {alert: Slow, expr: y}
+        """);
+    world.result("x", Labels.of("site", "old"), 1);
+    world.loop.advance(Duration.ofMinutes(20));
+    world.alerts.clear();
+    world.result("x", Labels.of("site", "new"), 1);
+    Stream.of(0, 60).map(Duration::ofSeconds).forEach(world.delays::add);
+    while (world.alerts.isEmpty()) {
+      world.loop.advance(Duration.ofSeconds(1));
+    }
+    assertThat(world.alerts).extracting(alert -> alert.labels().get("site")).containsExactly("new");
+
+    world.loop.advance(Duration.ofMinutes(1));
+
+    assertThat(world.alerts)
+        .extracting(alert -> alert.labels().get("site"))
+        .containsExactly("new", "old");
+  }
+
+  @Test
   void aReloadDuringAnEvaluationWaitsForItsEnd() {
     world.slow = true;
     world.result("x", Labels.of("l", "1"), 1);

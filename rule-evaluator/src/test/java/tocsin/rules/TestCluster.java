@@ -122,18 +122,11 @@ final class TestCluster {
     }
 
     @Override
-    public void acceptOvertaken(List<Alert> incidents) {
-      overtaken.addAll(incidents);
-    }
-
-    @Override
-    public void foundLate(List<Alert> alerts) {
-      foundLate.addAll(alerts);
-    }
-
-    @Override
-    public void rewound(List<Alert> incidents) {
-      rewound.addAll(incidents);
+    public void acceptChanges(AlertChanges changes) {
+      overtaken.addAll(changes.overtaken());
+      foundLate.addAll(changes.foundLate());
+      rewound.addAll(changes.rewound());
+      AlertSink.super.acceptChanges(changes);
     }
 
     @Override

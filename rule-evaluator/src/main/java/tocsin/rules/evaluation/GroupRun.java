@@ -4,12 +4,16 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import tocsin.labels.Labels;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.group.Rule;
 import tocsin.rules.group.RuleGroup;
@@ -18,8 +22,9 @@ import tocsin.rules.state.Tick;
 
 /// One evaluation of a group. A rule starts when the rules that it depends on have written their
 /// results. Independent rules run concurrently, within the concurrency limit. As in Prometheus,
-/// alerts are sent in file order, so that none overtakes an earlier one that inhibits it. Confined
-/// to the rules loop.
+/// alerts are sent in file order, so that none overtakes an earlier one that inhibits it. The
+/// alerts that end are sent together after the last alerting rule, so that none outlasts an
+/// inhibitor that ends with it. Confined to the rules loop.
 public final class GroupRun {
   private final RuleGroup group;
   private final RuleContext context;
@@ -39,6 +44,7 @@ public final class GroupRun {
   /// The alerting rules that have begun and sent nothing yet, each with its result if it has one.
   private final NavigableMap<Integer, Optional<Runnable>> unsent = new TreeMap<>();
 
+  private final List<AlertChanges> unsentEnds = new ArrayList<>();
   private final Predicate<Rule> permitted;
   private final boolean cutOff;
   private int running;
@@ -140,7 +146,6 @@ public final class GroupRun {
       writer.flush();
     }
     if (running == 0 && done.cardinality() == group.rules().size()) {
-
       onFinish.accept(this);
     }
   }
@@ -163,6 +168,7 @@ public final class GroupRun {
             context,
             late,
             () -> isPermitted(rule),
+            this::send,
             write -> write(index, write),
             () -> ended(index))
         .start(apply -> queried(index, apply));
@@ -179,6 +185,26 @@ public final class GroupRun {
     while (!unsent.isEmpty() && unsent.firstEntry().getValue().isPresent()) {
       unsent.pollFirstEntry().getValue().orElseThrow().run();
     }
+    if (!unsentEnds.isEmpty() && unsent.isEmpty() && !hasAlertingRuleToBegin()) {
+      context.send(AlertChanges.join(unsentEnds));
+      unsentEnds.clear();
+    }
+  }
+
+  private boolean hasAlertingRuleToBegin() {
+    return IntStream.range(begun.nextClearBit(0), group.rules().size())
+        .anyMatch(i -> !begun.get(i) && group.rules().get(i).isAlerting());
+  }
+
+  private void send(AlertChanges changes) {
+    if (changes.isEmpty()) {
+      return;
+    }
+    Set<Labels> ending = changes.ending();
+    if (!ending.isEmpty()) {
+      unsentEnds.add(changes.only(ending::contains));
+    }
+    context.send(changes.only(labels -> !ending.contains(labels)));
   }
 
   private void write(int index, ResultWriter.Write write) {

@@ -5,6 +5,7 @@ import java.util.concurrent.Executor;
 import tocsin.loop.EventLoop;
 import tocsin.memory.MemoryBudget;
 import tocsin.replica.Replication;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.AlertSink;
 import tocsin.rules.Expressions;
 import tocsin.rules.RuleDependencies;
@@ -124,9 +125,14 @@ public record RuleContext(
   }
 
   public void send(List<AlertBatch> batches) {
-    List<AlertBatch> live = batches.stream().filter(batch -> !batch.isShadow()).toList();
-    live.forEach(batch -> metrics.missedIncidents(batch.missed()));
-    AlertBatch.send(live, alerts);
+    send(AlertChanges.join(batches.stream().map(AlertBatch::changes).toList()));
+  }
+
+  void send(AlertChanges changes) {
+    if (!changes.isEmpty()) {
+      metrics.missedIncidents(changes.missed().size() + changes.overtaken().size());
+      alerts.acceptChanges(changes);
+    }
   }
 
   public RuleSettings settings() {

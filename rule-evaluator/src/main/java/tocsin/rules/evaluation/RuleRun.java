@@ -20,6 +20,7 @@ import tocsin.labels.Labels;
 import tocsin.memory.MemoryLease;
 import tocsin.metering.CpuShares;
 import tocsin.promql.value.StaleMarker;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.EvaluationException;
 import tocsin.rules.RuleSpec;
 import tocsin.rules.SampleSink;
@@ -48,6 +49,7 @@ final class RuleRun {
   private final RuleContext context;
   private final LateSamples late;
   private final BooleanSupplier permitted;
+  private final Consumer<AlertChanges> sender;
   private final Consumer<ResultWriter.Write> writer;
   private final Runnable done;
   private final MemoryLease memory;
@@ -69,8 +71,10 @@ final class RuleRun {
       RuleContext context,
       LateSamples late,
       BooleanSupplier permitted,
+      Consumer<AlertChanges> sender,
       Consumer<ResultWriter.Write> writer,
       Runnable done) {
+    this.sender = sender;
     this.writer = writer;
     this.permitted = permitted;
     this.group = group;
@@ -197,9 +201,7 @@ final class RuleRun {
         new AlertingRules.Evaluation(
             group, rule, spec, tick.asOf(context.loop().now(), group), result.inputs(), late);
     AlertingRules.Outcome outcome = context.alerting().apply(evaluation, result.alerts());
-    if (!outcome.toSend().isEmpty()) {
-      context.send(List.of(outcome.toSend()));
-    }
+    sender.accept(outcome.toSend().changes());
     var late = result.inputs().summary();
     rule.state()
         .lateData(late.isPresent() && context.stored().holds(rule) ? late : Optional.empty());

@@ -8,14 +8,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
-import tocsin.rules.AlertSink;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.RuleSettings;
 import tocsin.rules.group.Rule;
 import tocsin.rules.group.RuleGroup;
@@ -91,55 +86,15 @@ public final class AlertBatch {
     rewound.add(new Alert(labels, Labels.EMPTY, start, incident.end(), at, "", false));
   }
 
-  /// Whether it comes from a group in shadow mode, and must not be sent.
-  public boolean isShadow() {
+  /// Whether it comes from a group in shadow mode.
+  boolean isShadow() {
     return shadow;
   }
 
-  /// Whether it has nothing to send, as after most evaluations.
-  public boolean isEmpty() {
-    return current.isEmpty()
-        && ended.isEmpty()
-        && held.isEmpty()
-        && rewound.isEmpty()
-        && missed() == 0;
-  }
-
-  /// The number of incidents that had ended without being sent.
-  public int missed() {
-    return missed.size() + overtaken.size();
-  }
-
-  /// Sends the incidents of each alert in their order. Alerts of different rules arrive together,
-  /// so that none outruns one that inhibits it.
-  public static void send(List<AlertBatch> batches, AlertSink sink) {
-    send(batches, batch -> batch.rewound, sink::rewound);
-    send(batches, batch -> batch.held, sink::held);
-    send(batches, batch -> batch.foundLate, sink::foundLate);
-    if (batches.stream().allMatch(batch -> batch.missed() == 0 && batch.endsNoCurrentAlert())) {
-      send(
-          batches,
-          batch -> Stream.concat(batch.ended.stream(), batch.current.stream()).toList(),
-          sink::accept);
-      return;
-    }
-    send(batches, batch -> batch.ended, sink::accept);
-    send(batches, batch -> batch.missed, sink::acceptMissed);
-    send(batches, batch -> batch.overtaken, sink::acceptOvertaken);
-    send(batches, batch -> batch.current, sink::accept);
-  }
-
-  private boolean endsNoCurrentAlert() {
-    Set<Labels> labels = ended.stream().map(Alert::labels).collect(Collectors.toSet());
-    return current.stream().noneMatch(alert -> labels.contains(alert.labels()));
-  }
-
-  private static void send(
-      List<AlertBatch> batches, Function<AlertBatch, List<Alert>> part, Consumer<List<Alert>> to) {
-    var alerts = new ArrayList<Alert>();
-    batches.forEach(batch -> alerts.addAll(part.apply(batch)));
-    if (!alerts.isEmpty()) {
-      to.accept(alerts);
-    }
+  /// What is to be sent. That is nothing after most evaluations, and always in shadow mode.
+  public AlertChanges changes() {
+    return shadow
+        ? AlertChanges.NONE
+        : new AlertChanges(rewound, held, foundLate, ended, missed, overtaken, current);
   }
 }

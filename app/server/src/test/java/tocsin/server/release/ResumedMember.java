@@ -56,6 +56,7 @@ import tocsin.promql.eval.EngineOptions;
 import tocsin.promql.eval.Result;
 import tocsin.promql.source.SourceException;
 import tocsin.receipt.FollowUp;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
 import tocsin.rules.RuleDependencies;
@@ -339,23 +340,14 @@ final class ResumedMember implements AutoCloseable {
     }
 
     @Override
-    public void acceptOvertaken(List<Alert> incidents) {
-      acceptMissed(incidents);
-    }
-
-    @Override
-    public void held(List<Alert> alerts) {
-      loop.execute(() -> pipeline.hold(alerts));
-    }
-
-    @Override
-    public void foundLate(List<Alert> alerts) {
-      loop.execute(() -> pipeline.foundLate(alerts));
-    }
-
-    @Override
-    public void rewound(List<Alert> incidents) {
-      loop.execute(() -> pipeline.rewound(incidents));
+    public void acceptChanges(AlertChanges changes) {
+      loop.execute(() -> {
+        pipeline.rewound(changes.rewound());
+        pipeline.hold(changes.held());
+        pipeline.foundLate(changes.foundLate());
+      });
+      acceptMissed(changes.overtaken());
+      AlertSink.super.acceptChanges(changes);
     }
   }
 

@@ -6,11 +6,14 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.alert.Alert;
 import tocsin.config.settings.AlertRelabeling;
 import tocsin.config.settings.Settings;
+import tocsin.pipeline.AlertPipeline;
+import tocsin.rules.AlertChanges;
 import tocsin.rules.AlertSink;
 import tocsin.server.member.alerts.PipelinePart;
 import tocsin.server.member.environment.Outputs;
@@ -33,11 +36,7 @@ public final class RuleAlertSink implements AlertSink {
     this.pipeline = pipeline;
     this.own = own;
     this.outputs = outputs;
-    this.queue =
-        new RuleAlertQueue(
-            pipeline.loop(),
-            alerts -> put(alerts, pipeline.pipeline()::putFromRules),
-            incidents -> put(incidents, pipeline.pipeline()::putMissed));
+    this.queue = new RuleAlertQueue(pipeline.loop(), this::store);
   }
 
   @Override
@@ -47,46 +46,18 @@ public final class RuleAlertSink implements AlertSink {
 
   @Override
   public void accept(List<Alert> alerts) {
-    outputs.alertmanagers().accept(alerts);
-    if (own.get().outgoing().alerting().ownPipeline()) {
-      List<Alert> labelled = labelled(own.get(), alerts);
-      outputs.evaluated(labelled);
+    acceptChanges(AlertChanges.ofCurrent(alerts));
+  }
+
+  @Override
+  public void acceptChanges(AlertChanges changes) {
+    outputs.alertmanagers().acceptChanges(changes);
+    Settings settings = own.get();
+    if (settings.outgoing().alerting().ownPipeline()) {
+      AlertChanges labelled = changes.map(alerts -> labelled(settings, alerts));
+      outputs.evaluated(
+          Stream.concat(labelled.ended().stream(), labelled.current().stream()).toList());
       hand(labelled);
-    }
-  }
-
-  /// Rules pass a missed incident only once, so a full loop must not reject it.
-  @Override
-  public void acceptMissed(List<Alert> incidents) {
-    outputs.alertmanagers().acceptMissed(incidents);
-    acceptOvertaken(incidents);
-  }
-
-  /// The pipeline knows whether the later incident has been notified.
-  @Override
-  public void acceptOvertaken(List<Alert> incidents) {
-    handUnbounded(incidents, queue::addMissed);
-  }
-
-  @Override
-  public void held(List<Alert> alerts) {
-    handUnbounded(alerts, pipeline.pipeline()::hold);
-  }
-
-  @Override
-  public void foundLate(List<Alert> alerts) {
-    handUnbounded(alerts, pipeline.pipeline()::foundLate);
-  }
-
-  @Override
-  public void rewound(List<Alert> incidents) {
-    handUnbounded(incidents, pipeline.pipeline()::rewound);
-  }
-
-  private void handUnbounded(List<Alert> alerts, Consumer<List<Alert>> to) {
-    if (own.get().outgoing().alerting().ownPipeline()) {
-      List<Alert> labelled = labelled(own.get(), alerts);
-      pipeline.loop().executeUnbounded(() -> to.accept(labelled));
     }
   }
 
@@ -95,15 +66,42 @@ public final class RuleAlertSink implements AlertSink {
     return AlertRelabeling.apply(own.externalLabels(), own.outgoing().alerting().relabel(), alerts);
   }
 
-  /// Alerts that the pipeline rejects are sent again after the resend delay.
-  private void hand(List<Alert> alerts) {
+  /// One task takes all changes, so that no flush falls between them. Rules send late data only
+  /// once, so a full loop must not reject that.
+  private void hand(AlertChanges changes) {
+    if (changes.hasLateData()) {
+      pipeline.loop().executeUnbounded(() -> enqueue(changes));
+      return;
+    }
     try {
-      pipeline.loop().execute(() -> queue.add(alerts));
+      pipeline.loop().execute(() -> enqueue(changes));
     } catch (RejectedExecutionException e) {
       LOG.atWarn()
-          .addKeyValue("alerts", alerts.size())
+          .addKeyValue("alerts", changes.ended().size() + changes.current().size())
           .log("Alert pipeline is full; rule alerts will be sent after the resend delay");
     }
+  }
+
+  private void enqueue(AlertChanges changes) {
+    AlertPipeline target = pipeline.pipeline();
+    if (!changes.rewound().isEmpty()) {
+      target.rewound(changes.rewound());
+    }
+    var ends = new EndOrder(changes.ending(), target::inhibitorOf);
+    target.hold(changes.held().stream().filter(held -> !ends.inhibits(held.labels())).toList());
+    target.foundLate(changes.foundLate());
+    queue.add(changes, ends);
+  }
+
+  private CompletableFuture<?> store(RuleAlertQueue.Kind kind, List<Alert> alerts) {
+    return switch (kind) {
+      case HOLD -> {
+        pipeline.pipeline().hold(alerts);
+        yield CompletableFuture.completedFuture(0);
+      }
+      case ALERT -> put(alerts, pipeline.pipeline()::putFromRules);
+      case MISSED -> put(alerts, pipeline.pipeline()::putMissed);
+    };
   }
 
   /// Runs on the pipeline's loop, which must not block, so failures are logged asynchronously.

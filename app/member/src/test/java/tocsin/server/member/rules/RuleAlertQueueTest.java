@@ -6,11 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import tocsin.alert.Alert;
 import tocsin.labels.Labels;
+import tocsin.rules.AlertChanges;
 import tocsin.testkit.SimLoop;
 
 final class RuleAlertQueueTest {
@@ -18,19 +22,44 @@ final class RuleAlertQueueTest {
   private final List<Alert> stored = new ArrayList<>();
   private final List<Alert> missed = new ArrayList<>();
   private final List<CompletableFuture<Void>> writes = new ArrayList<>();
-  private final RuleAlertQueue queue =
-      new RuleAlertQueue(
-          loop,
-          batch -> {
-            stored.addAll(batch);
-            writes.add(new CompletableFuture<>());
-            return writes.getLast();
-          },
-          incidents -> {
-            stored.addAll(incidents);
-            missed.addAll(incidents);
-            return new CompletableFuture<>();
-          });
+  private final RuleAlertQueue queue = new RuleAlertQueue(loop, this::store);
+
+  private CompletableFuture<?> store(RuleAlertQueue.Kind kind, List<Alert> batch) {
+    stored.addAll(batch);
+    if (kind == RuleAlertQueue.Kind.MISSED) {
+      missed.addAll(batch);
+      return new CompletableFuture<>();
+    }
+    writes.add(new CompletableFuture<>());
+    return writes.getLast();
+  }
+
+  private void add(List<Alert> alerts) {
+    queue.add(AlertChanges.ofCurrent(alerts), new EndOrder(Set.of(), _ -> Optional.empty()));
+  }
+
+  private void addMissed(List<Alert> incidents) {
+    List<Alert> none = List.of();
+    add(new AlertChanges(none, none, none, none, incidents, none, none), _ -> Optional.empty());
+  }
+
+  private void addEnds(List<Alert> ends, Function<Labels, Optional<Labels>> inhibitorOf) {
+    List<Alert> none = List.of();
+    add(new AlertChanges(none, none, none, ends, none, none, none), inhibitorOf);
+  }
+
+  private void add(AlertChanges changes, Function<Labels, Optional<Labels>> inhibitorOf) {
+    queue.add(changes, new EndOrder(changes.ending(), inhibitorOf));
+  }
+
+  /// Ends a site and its hosts, of which most have to wait. Returns the site's resolution.
+  private Alert endSiteAndHosts() {
+    Alert site = incident(alerts("SiteDown", 1).getFirst(), -60, 0);
+    var ends = new ArrayList<>(List.of(site));
+    alerts("HostDown", 1_000).forEach(host -> ends.add(incident(host, -60, 0)));
+    addEnds(ends, alert -> Optional.of(site.labels()).filter(by -> !by.equals(alert)));
+    return site;
+  }
 
   private List<Alert> alerts(String name, int count) {
     Instant now = loop.now();
@@ -61,12 +90,12 @@ final class RuleAlertQueueTest {
     List<Alert> incidents = List.of(incident(last, -70, -60), incident(last, -50, -40));
     Alert resolvedAgain = incident(last, -30, -20);
     Alert firing = incident(last, -10, 60);
-    queue.add(flood);
-    queue.add(List.of(resolved));
-    queue.addMissed(incidents);
-    queue.add(List.of(resolvedAgain));
-    queue.add(List.of(firing));
-    queue.add(List.of(firing));
+    add(flood);
+    add(List.of(resolved));
+    addMissed(incidents);
+    add(List.of(resolvedAgain));
+    add(List.of(firing));
+    add(List.of(firing));
     loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(20));
     assertThat(missed).isEqualTo(incidents);
     assertThat(stored)
@@ -81,8 +110,8 @@ final class RuleAlertQueueTest {
         IntStream.range(-RuleAlertQueue.MAX_FURTHER_INCIDENTS - 1, 0)
             .mapToObj(start -> incident(flood.getLast(), start, start))
             .toList();
-    queue.add(flood);
-    queue.addMissed(incidents);
+    add(flood);
+    addMissed(incidents);
     assertThat(missed).hasSize(RuleAlertQueue.MAX_FURTHER_INCIDENTS);
     loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(20));
     assertThat(missed).isEqualTo(incidents);
@@ -90,15 +119,15 @@ final class RuleAlertQueueTest {
 
   @Test
   void aSmallResultDoesNotWait() {
-    queue.add(alerts("Flood", 1_000));
-    queue.add(alerts("DiskFull", 3));
+    add(alerts("Flood", 1_000));
+    add(alerts("DiskFull", 3));
     assertThat(stored).hasSize(RuleAlertQueue.BATCH + 3);
   }
 
   @Test
   void aLargerResultSharesTheNextBatchAfterAPause() {
-    queue.add(alerts("Flood", 10_000));
-    queue.add(alerts("DiskFull", 100));
+    add(alerts("Flood", 10_000));
+    add(alerts("DiskFull", 100));
     Duration write = Duration.ofMillis(100);
     loop.advance(write);
     writes.getFirst().complete(null);
@@ -115,9 +144,34 @@ final class RuleAlertQueueTest {
   void theNewestVersionOfEveryAlertIsStoredDespiteAStuckDisk() {
     List<Alert> firing = alerts("Flood", 1_000);
     Alert resolved = firing.getLast().endingAt(loop.now());
-    queue.add(firing);
-    queue.add(List.of(resolved));
+    add(firing);
+    add(List.of(resolved));
     loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(10));
     assertThat(stored).hasSize(1_000).endsWith(resolved);
+  }
+
+  @Test
+  void anInhibitorEndsAfterItsTargetsEvenIfItsResolutionIsRepeated() {
+    Alert site = endSiteAndHosts();
+    addEnds(List.of(site), _ -> Optional.empty());
+    loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(20));
+    assertThat(stored).hasSize(1_001).endsWith(site);
+  }
+
+  @Test
+  void anInhibitorThatFiresAgainDoesNotWaitForThem() {
+    Alert site = endSiteAndHosts();
+    Alert again = incident(site, 0, 60);
+    add(List.of(again));
+    loop.advance(RuleAlertQueue.BATCH_TIMEOUT.multipliedBy(2 + RuleAlertQueue.PAUSE_FACTOR));
+    assertThat(stored).hasSizeLessThan(1_000).containsSubsequence(site, again);
+  }
+
+  @Test
+  void theEndsOfACycleOfInhibitionsAreStored() {
+    List<Alert> ends = alerts("Twin", 20).stream().map(each -> incident(each, -60, 0)).toList();
+    Labels first = ends.getFirst().labels();
+    addEnds(ends, alert -> Optional.of(alert.equals(first) ? ends.getLast().labels() : first));
+    assertThat(stored).containsExactlyInAnyOrderElementsOf(ends);
   }
 }
