@@ -782,14 +782,14 @@ class LateDataTest {
     assertThat(pages()).containsExactly("120-");
   }
 
-  /// A known limit: the incidents are over five minutes apart, but the second precedes the rewind.
+  /// The incidents are over five minutes apart, and the second begins before the rewind is done.
   @Test
-  void anIncidentThatBeginsInAProlongedHoldGetsNoPageOfItsOwn() {
+  void aRewindDoesNotProlongTheHoldOfAnAlertThatIsInactive() {
     cluster.scrape(LOAD, second -> second < 130 || second >= 480 ? 1 : 0, stall(120, 425));
     load("{alert: High, expr: 'max_over_time(load[30s]) == 1'}");
     cluster.pace = () -> Duration.ofSeconds(4);
     passUntil(700);
-    assertThat(pages()).containsExactly("0-");
+    assertThat(pages()).containsExactly("0-135", "480-");
   }
 
   @Test

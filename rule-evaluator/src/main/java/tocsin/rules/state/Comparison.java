@@ -109,7 +109,7 @@ final class Comparison {
     Fingerprint id = alert.labels().fingerprint();
     List<LedgerEntry> entries = ledger.of(rule.key(), id);
     IncidentDiff.Input input =
-        isSuperseded(id, entries) ? IncidentDiff.Input.SUPERSEDED : inputs.of(alert.labels());
+        isSuperseded(alert, entries) ? IncidentDiff.Input.SUPERSEDED : inputs.of(alert.labels());
     RuleAlert after = alert;
     for (IncidentDiff.Message message :
         IncidentDiff.decide(fold(alert, entries), entries, input, situation)) {
@@ -145,13 +145,18 @@ final class Comparison {
     return after;
   }
 
-  /// A rewind that begins after the end of an incident cannot undo that end. It must not prolong
-  /// the hold, which would keep the alert's next incident from paging.
-  private boolean isSuperseded(Fingerprint alert, List<LedgerEntry> entries) {
-    return contested.test(alert)
-        || rewindsFrom
-            .filter(from -> entries.stream().noneMatch(entry -> hasRunOut(entry, from)))
-            .isPresent();
+  /// A rewind cannot undo the end of an incident if it begins after that end, or if the alert is
+  /// not even pending now. It must not prolong the hold, which would keep the alert's next incident
+  /// from paging.
+  private boolean isSuperseded(RuleAlert alert, List<LedgerEntry> entries) {
+    if (contested.test(alert.labels().fingerprint())) {
+      return true;
+    }
+    if (rewindsFrom.isEmpty()) {
+      return false;
+    }
+    Instant undoneFrom = RuleAlerts.isActive(alert) ? rewindsFrom.get() : Instant.MAX;
+    return entries.stream().noneMatch(entry -> hasRunOut(entry, undoneFrom));
   }
 
   /// Whether the tolerance is over for an incident that ended before a time. After a missed

@@ -12,6 +12,9 @@ final class Disturbances {
   /// A crash can repeat a notification that was sent this shortly before or after it.
   private static final Duration UNLOGGED = Duration.ofSeconds(2);
 
+  /// Members drop a silent one after 15 s at most, and then wait up to 3 s for its state.
+  private static final Duration FAILOVER = Duration.ofSeconds(18);
+
   private final List<Disturbance> all;
   private final Duration recovery;
 
@@ -45,6 +48,17 @@ final class Disturbances {
       }
     }
     return end;
+  }
+
+  /// Until when the next incident may continue a held one. If the hold runs out while its group has
+  /// no owner, it ends only after that failover.
+  Instant joinsUntil(Instant since, Duration tolerance) {
+    Instant end = holdEnd(since, tolerance);
+    boolean failsOver =
+        all.stream()
+            .filter(each -> each.fault().crashes() || each.fault().partitions())
+            .anyMatch(each -> each.from().isBefore(end) && each.from().plus(FAILOVER).isAfter(end));
+    return failsOver ? end.plus(FAILOVER) : end;
   }
 
   /// Whether nothing can have delayed what was due between two times.

@@ -204,7 +204,7 @@ final class IncidentChecker {
   }
 
   private void checkResolvedAfter(Notification page, Instant end) {
-    Instant held = holdEnd(end);
+    Instant held = disturbances.holdEnd(end, evidence.timing().lookback());
     Instant due =
         held.plus(settleAt(held)).plus(Timing.GROUP_INTERVAL).plus(evidence.timing().slack());
     checkResolvedBy(page, disturbances.extend(end, due));
@@ -279,7 +279,11 @@ final class IncidentChecker {
       if (!next.start().isAfter(page.startsAt())) {
         continue;
       }
-      boolean held = previousEnd.filter(end -> !holdEnd(end).isBefore(next.start())).isPresent();
+      boolean held =
+          previousEnd
+              .map(end -> disturbances.joinsUntil(end, evidence.timing().lookback()))
+              .filter(until -> !until.isBefore(next.start()))
+              .isPresent();
       boolean keptFiring =
           OracleRules.TRUE_WITHOUT_SAMPLES.contains(alert.name())
               && disturbances.lackedSamples(previousEnd.orElse(page.startsAt()))
@@ -301,10 +305,6 @@ final class IncidentChecker {
   private boolean precedesEvaluation(Instant resolved, Incident incident) {
     return incident.endsAfter(resolved)
         && resolved.isBefore(incident.start().plus(settleAt(incident.start())));
-  }
-
-  private Instant holdEnd(Instant since) {
-    return disturbances.holdEnd(since, evidence.timing().lookback());
   }
 
   private boolean isProvisional(Notification page) {

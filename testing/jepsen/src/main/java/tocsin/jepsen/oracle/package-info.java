@@ -23,7 +23,8 @@
 ///
 /// A fault extends deadlines to a minute after its end, and the tolerance starts again after
 /// `downtime` and `cut-off`. A crash may repeat a notification that was just sent, and in a
-/// partition each side notifies what its own samples show.
+/// partition each side notifies what its own samples show. If the tolerance ends during a failover,
+/// an incident that begins within one failover of that end may continue the previous one.
 @NullMarked
 package tocsin.jepsen.oracle;
 

@@ -190,6 +190,22 @@ final class OracleCheckerTest {
   }
 
   @Test
+  void aFailoverAtTheEndOfTheToleranceProlongsItOnce() {
+    incident(THRESHOLD, 100, 200);
+    incident(THRESHOLD, 515, 600);
+    notified(THRESHOLD, 100, 105, 605);
+    fault(SampleFault.KILL, 400, 412);
+    fault(SampleFault.SENDER_LAG, 490, 495);
+    assertThat(problems()).contains("missed");
+    fault(SampleFault.KILL, 495, 507);
+    assertThat(problems()).isEmpty();
+    incident("Other", 100, 200);
+    incident("Other", 519, 600);
+    notified("Other", 100, 105, 605);
+    assertThat(problems()).contains("missed");
+  }
+
+  @Test
   void anIncidentInABacklogMustBeNotifiedWithItsStart() {
     fault(SampleFault.SENDER_LAG, 50, 300);
     incident(THRESHOLD, 100, 200);
