@@ -223,6 +223,7 @@ final class Backlog implements AlertStore.Listener {
       if (endsAtOnce) {
         dependencies.rechecks().judge(alert.fingerprint(), alert.startsAt());
       }
+      followEarlierStart(alert, write);
       Optional<BacklogEntry> known = table.of(alert);
       boolean taken =
           known.isPresent()
@@ -236,6 +237,19 @@ final class Backlog implements AlertStore.Listener {
       }
     }
     return new Admitted(passed, CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new)));
+  }
+
+  /// A rewind can find an earlier start for an alert that waits. The entry moves with it, or its
+  /// old version would be stored as firing, even after the alert has ended.
+  private void followEarlierStart(Alert alert, Consumer<BacklogEntry> write) {
+    for (BacklogEntry entry : table.pending(alert.fingerprint())) {
+      if (entry.isSupersededBy(alert)) {
+        write.accept(entry.in(Phase.DONE, dependencies.loop().now()));
+        if (table.of(alert).isEmpty()) {
+          write.accept(entry.with(alert));
+        }
+      }
+    }
   }
 
   /// Whether an incident that nobody has got is stored as firing, and would stay so while it waits

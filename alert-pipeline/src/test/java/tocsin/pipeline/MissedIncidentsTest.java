@@ -904,6 +904,32 @@ final class MissedIncidentsTest {
     assertThat(String.join(", ", pagesOf("Host"))).isEqualTo(page);
   }
 
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void oneWhoseStartMovesWhileItWaitsIsJudgedOnce(boolean inhibited, boolean endsAsMissed) {
+    Member a = start("a");
+    advanceTo(40);
+    if (inhibited) {
+      send(a, firing("Site", 40));
+    }
+    advanceTo(200);
+    foundLate(a, "Host", 60);
+    send(a, firing("Host", 60));
+    world.advance(1);
+    if (endsAsMissed) {
+      missed(a, ended("Host", 50, 190));
+    } else {
+      send(a, ended("Host", 50, 190));
+    }
+    if (inhibited) {
+      send(a, ended("Site", 40, 201));
+    }
+    world.advance(120);
+
+    assertThat(pagesOf("Host"))
+        .isEqualTo(inhibited ? List.of() : List.of("Host 50", "Host 50-190"));
+  }
+
   @Test
   void oneThatWaitsForItsEarlierIncidentsIsJudgedAfterThem() {
     Member a = start("a");

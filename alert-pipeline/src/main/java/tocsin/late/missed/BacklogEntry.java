@@ -95,6 +95,15 @@ public record BacklogEntry(
     return alert.isResolved(alert.updatedAt());
   }
 
+  /// Whether this alert waits as firing, and a later version of it has an earlier start.
+  public boolean isSupersededBy(Alert version) {
+    return phase == Phase.WAITING
+        && !isMissed()
+        && version.startsAt().isBefore(key().startsAt())
+        && !version.isResolved(alert.startsAt())
+        && !version.updatedAt().isBefore(alert.updatedAt());
+  }
+
   public BacklogEntry with(Alert version) {
     return new BacklogEntry(version, phase, since, owner, skips);
   }

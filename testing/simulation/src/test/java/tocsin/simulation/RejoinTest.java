@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tocsin.duration.Instants;
+import tocsin.rules.time.RuleTiming;
 
 /// A member is cut off for longer than the lookback, and returns with old state and without recent
 /// samples. Rules and routes are so fast that something happens in every second of its return.
@@ -20,6 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class RejoinTest {
   private static final Duration STEP = Duration.ofSeconds(2);
   private static final int STEPS = 56;
+
+  /// The groups of a member that is cut off wait until it is dropped, which each peer notices
+  /// within a second, and then for their state. That is longer than an outage.
+  private static final Duration FAILOVER =
+      SimNetwork.SILENCE_TIMEOUT
+          .plusSeconds(1)
+          .plus(RuleTiming.DEFAULT.ownership().syncTimeout())
+          .plus(STEP);
 
   private static final String ROUTES =
       """
@@ -47,7 +57,7 @@ final class RejoinTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {14, 28, 48})
+  @ValueSource(longs = {7, 14, 23, 28, 31, 33, 40, 48, 68, 95})
   void itNeitherEndsNorUninhibitsAnIncident(long seed) {
     var random = new SplittableRandom(seed);
     startCluster(random);
@@ -70,12 +80,14 @@ final class RejoinTest {
     for (int site = 0; site < SiteOutages.SITES; site++) {
       for (int first = 4 * site; first + SiteOutages.OUTAGE < STEPS; first += SiteOutages.PERIOD) {
         Instant from = start.plus(STEP.multipliedBy(first));
-        List<Judge.Received> during =
-            between(from, from.plus(STEP.multipliedBy(SiteOutages.OUTAGE)), site);
-        assertThat(during.stream().dropWhile(each -> alertOf(each).start().isBefore(from)))
+        Instant end = from.plus(STEP.multipliedBy(SiteOutages.OUTAGE));
+        Instant deadline = end.isAfter(cut) ? Instants.later(end, cut.plus(FAILOVER)) : end;
+        assertThat(
+                between(from, deadline, site).stream()
+                    .dropWhile(each -> alertOf(each).start().isBefore(from)))
             .as("the outage of site %d from %s; %s healed at %s", site, from, victim, healed)
-            .isNotEmpty()
-            .allMatch(each -> alertOf(each).end().isEmpty(), "firing");
+            .anyMatch(each -> alertOf(each).end().isEmpty(), "firing")
+            .noneMatch(each -> alertOf(each).end().isPresent() && each.at().isBefore(end));
       }
     }
   }
