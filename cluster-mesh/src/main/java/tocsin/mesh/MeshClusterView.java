@@ -3,6 +3,7 @@ package tocsin.mesh;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import tocsin.cluster.ClusterTiming;
 import tocsin.cluster.ClusterView;
 import tocsin.loop.EventLoop;
 
@@ -67,6 +68,11 @@ public final class MeshClusterView implements ClusterView {
   @Override
   public Duration lag(String peer) {
     return mesh.health(loop).lag(peer);
+  }
+
+  /// Whether a live peer has let a write wait for longer than the ack timeout, and still does.
+  public boolean isSilent(String peer) {
+    return mesh.health(loop).isSilent(peer, ClusterTiming.DEFAULT.ackTimeout());
   }
 
   @Override

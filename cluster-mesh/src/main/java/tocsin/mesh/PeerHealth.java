@@ -122,12 +122,17 @@ final class PeerHealth {
 
   /// Whether a peer has replied to nothing for the silence timeout, although it was asked.
   boolean isSilent(String peer) {
+    return isSilent(peer, ClusterTiming.DEFAULT.silenceTimeout());
+  }
+
+  /// The same for another time.
+  boolean isSilent(String peer, Duration timeout) {
     Replies replies = live.get(peer);
     if (replies == null || replies.awaitedSince.isEmpty()) {
       return false;
     }
     long waited = loop.monotonicNanos() - replies.awaitedSince.getAsLong();
-    return waited >= ClusterTiming.DEFAULT.silenceTimeout().plus(backlog()).toNanos();
+    return waited >= timeout.plus(backlog()).toNanos();
   }
 
   /// The longest recent round trip to a peer.

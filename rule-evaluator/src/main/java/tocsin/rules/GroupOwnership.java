@@ -48,6 +48,11 @@ public interface GroupOwnership {
     return true;
   }
 
+  /// Whether a live peer has stopped replying.
+  default boolean isSilent(String peer) {
+    return false;
+  }
+
   /// Adds a listener that is called, on any thread, when members join or leave.
   default void watch(Runnable listener) {
     // By default, membership is fixed.

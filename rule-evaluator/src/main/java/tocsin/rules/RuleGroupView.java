@@ -60,6 +60,7 @@ public record RuleGroupView(
   /// @param alerts the pending and firing alerts
   /// @param lateData present if overdue input held an alert in the owner's last evaluation
   /// @param lateAlerts the alerts that are held, or that a recent backlog started or ended
+  /// @param key identifies its alerts on all members
   public record RuleView(
       RuleSpec spec,
       String query,
@@ -71,7 +72,8 @@ public record RuleGroupView(
       List<RuleAlert> alerts,
       History history,
       Optional<LateData> lateData,
-      List<LateAlert> lateAlerts) {
+      List<LateAlert> lateAlerts,
+      String key) {
     /// A rule whose alerts were not affected by late samples.
     public RuleView(
         RuleSpec spec,
@@ -95,13 +97,31 @@ public record RuleGroupView(
           alerts,
           history,
           lateData,
-          List.of());
+          List.of(),
+          "");
     }
 
     /// Copies the lists.
     public RuleView {
       alerts = List.copyOf(alerts);
       lateAlerts = List.copyOf(lateAlerts);
+    }
+
+    /// Returns a copy with other alerts.
+    public RuleView with(List<RuleAlert> others) {
+      return new RuleView(
+          spec,
+          query,
+          state,
+          health,
+          lastError,
+          lastEvaluation,
+          lastDuration,
+          others,
+          history,
+          lateData,
+          lateAlerts,
+          key);
     }
   }
 

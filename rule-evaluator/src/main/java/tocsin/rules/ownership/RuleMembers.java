@@ -227,13 +227,22 @@ public final class RuleMembers {
       } else {
         status(member)
             .filter(MemberStatus::ready)
-            .ifPresent(status -> holders.add(new Holder(member, status.completeSince(), loaded)));
+            .ifPresent(
+                status -> holders.add(new Holder(member, coverageOf(member, status), loaded)));
       }
     }
     if (holders.size() > 1 && !cluster.isFit()) {
       holders.removeIf(holder -> holder.name().equals(cluster.self()));
     }
     return holders;
+  }
+
+  /// A silent peer cannot withdraw its status. Without a third member, its silence makes this one
+  /// incomplete, and it would get every group for that.
+  private long coverageOf(String peer, MemberStatus status) {
+    return cluster.isSilent(peer) && live().size() == 2
+        ? Math.max(status.completeSince(), coverage.completeSince())
+        : status.completeSince();
   }
 
   private Map<String, LoadedGroup> groupsOf(String member) {

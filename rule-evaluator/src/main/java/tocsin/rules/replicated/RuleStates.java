@@ -20,7 +20,8 @@ import tocsin.rules.RuleStateSchema;
 /// Indexes the replicated alert state by rule. Confined to the rules loop.
 ///
 /// A change of only an alert's value is not replicated, since with many alerts that would be most
-/// of the traffic. An unchanged alert is rewritten hourly, long before it expires.
+/// of the traffic; readers ask the owner. An unchanged alert is rewritten hourly, long before it
+/// expires.
 public final class RuleStates {
 
   private static final Duration REFRESH = Duration.ofHours(1);

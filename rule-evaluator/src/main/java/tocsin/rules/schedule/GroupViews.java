@@ -63,7 +63,8 @@ final class GroupViews {
   }
 
   private static RuleView of(Rule rule, String stateKey, RuleContext context) {
-    List<RuleAlert> alerts = context.stored().active(rule.keyIn(stateKey));
+    String key = rule.keyIn(stateKey);
+    List<RuleAlert> alerts = context.stored().active(key);
     return new RuleView(
         rule.spec(),
         rule.expression().canonical(),
@@ -78,7 +79,8 @@ final class GroupViews {
             rule.matchedNothing(),
             rule.state().lastFired()),
         context.progress().lateData(stateKey, rule),
-        context.stored().late(rule.keyIn(stateKey)));
+        context.stored().late(key),
+        key);
   }
 
   private static EvaluationView of(EvaluationHistory.Evaluation evaluation) {

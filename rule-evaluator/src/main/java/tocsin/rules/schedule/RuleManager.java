@@ -21,6 +21,7 @@ import tocsin.memory.MemoryBudget;
 import tocsin.quota.Quotas;
 import tocsin.replica.Replication;
 import tocsin.rules.InheritedTimer;
+import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleDependencies;
 import tocsin.rules.RuleGroupMark;
 import tocsin.rules.RuleGroupSpec;
@@ -426,6 +427,11 @@ public final class RuleManager {
     shared.samples().rulesLoaded();
     return CompletableFuture.allOf(released.toArray(CompletableFuture<?>[]::new))
         .thenRun(members::withdraw);
+  }
+
+  /// The pending and firing alerts of each rule, given by its [key][RuleGroupView.RuleView#key].
+  public CompletableFuture<List<List<RuleAlert>>> alertsOf(List<String> rules) {
+    return context.loop().ask(() -> rules.stream().map(context.stored()::active).toList());
   }
 
   /// All groups with their rules and alerts, by file and name.

@@ -37,6 +37,11 @@ final class PeerStream {
   /// Every change that the peer had at this time is applied.
   private volatile long currentNanos;
 
+  private volatile long answeredNanos;
+
+  /// Whether the last response had all the changes that the peer had.
+  private volatile boolean wasLevel;
+
   /// What must be copied from the peer, in ascending urgency.
   enum Need {
     /// The stream has delivered everything since the last copy.
@@ -107,6 +112,21 @@ final class PeerStream {
     return local.nanos() - currentNanos < settings.peerTimeout().toNanos();
   }
 
+  /// Whether a stream that is not current has only lost its answers, and for less time than failure
+  /// detection takes. A peer that outlasts that is running, and may be the only one with a write.
+  boolean awaitsFailureDetection() {
+    return wasLevel && local.nanos() - answeredNanos < settings.silenceLimit().toNanos();
+  }
+
+  /// Whether this stream's peer has received samples from another's, well after that one last
+  /// answered this member.
+  boolean hasHeardMoreOf(PeerStream other) {
+    long sinceMillis = TimeUnit.NANOSECONDS.toMillis(answeredNanos - other.answeredNanos);
+    long since = cursor.time() - sinceMillis + 2 * settings.pollInterval().toMillis();
+    return sources.stream()
+        .anyMatch(source -> source.storeId() == other.cursor.storeId() && source.time() > since);
+  }
+
   /// Fetches and applies the next changes.
   void poll(boolean withRecorded) throws IOException, InterruptedException {
     PeerSeries known = series;
@@ -146,6 +166,8 @@ final class PeerStream {
     position = response.next();
     sources = response.sources();
     cursor = response.cursor();
+    answeredNanos = local.nanos();
+    wasLevel = response.backlogMillis() == 0;
     currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());
   }
 

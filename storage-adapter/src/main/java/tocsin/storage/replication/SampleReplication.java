@@ -337,11 +337,23 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     // Read first: a retry opens its gaps before it clears this.
     boolean overCapacity = local.rejected().exist();
     for (PeerStream stream : streams.values()) {
-      if (!stream.isCurrent() || stream.gap().need() == Need.CATCH_UP) {
+      if (isBehind(stream) || stream.gap().need() == Need.CATCH_UP) {
         return NONE;
       }
     }
     return overCapacity ? OVER_CAPACITY : Math.max(strandedAt, blocks.completeSince());
+  }
+
+  /// A peer that is silent to all has no samples that rules could get, and counts as it will when
+  /// it is dropped. Only a member that hears another peer can tell that from being cut off itself.
+  private boolean isBehind(PeerStream stream) {
+    if (stream.isCurrent()) {
+      return false;
+    }
+    List<PeerStream> witnesses = streams.values().stream().filter(PeerStream::isCurrent).toList();
+    return !stream.awaitsFailureDetection()
+        || witnesses.isEmpty()
+        || witnesses.stream().anyMatch(witness -> witness.hasHeardMoreOf(stream));
   }
 
   /// A member that was alone sees its peers again before any has said what it missed. Rules would

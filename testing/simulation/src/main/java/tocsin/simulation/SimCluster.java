@@ -17,6 +17,7 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tocsin.server.member.Member;
 import tocsin.storage.block.BlockFolders;
 import tocsin.testkit.SimLoop;
 
@@ -75,6 +76,22 @@ final class SimCluster implements AutoCloseable {
     return serving.isEmpty()
         ? Optional.empty()
         : Optional.of(serving.get(choice.nextInt(serving.size())));
+  }
+
+  /// A request that may block.
+  interface Question<T> {
+    T put(Member member) throws InterruptedException;
+  }
+
+  /// Lets time pass until a member has answered.
+  <T> T ask(String name, Question<T> question) {
+    SimMember asked = Objects.requireNonNull(live.get(name));
+    var answer = asked.call(() -> question.put(asked.member()));
+    time.settle();
+    while (!answer.isDone()) {
+      time.advance(Duration.ofMillis(10));
+    }
+    return answer.resultNow();
   }
 
   /// Runs an event at a time on the true clock.

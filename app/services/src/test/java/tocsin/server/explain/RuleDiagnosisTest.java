@@ -131,7 +131,8 @@ class RuleDiagnosisTest implements RuleSource {
             List.of(),
             RuleGroupView.History.NONE,
             late,
-            lateAlerts);
+            lateAlerts,
+            "");
     groups =
         List.of(
             new RuleGroupView(

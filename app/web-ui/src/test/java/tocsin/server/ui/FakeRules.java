@@ -17,6 +17,6 @@ public final class FakeRules {
   }
 
   public RuleService service() {
-    return new RuleService(() -> groups, () -> cycles, List::of, () -> quarantined);
+    return new RuleService(() -> groups, same -> same, () -> cycles, List::of, () -> quarantined);
   }
 }

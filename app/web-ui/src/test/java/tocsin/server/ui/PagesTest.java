@@ -363,7 +363,8 @@ class PagesTest {
             List.of(alert),
             RuleGroupView.History.NONE,
             Optional.empty(),
-            List.of(late));
+            List.of(late),
+            "");
     return new RuleGroupView(
         new RuleGroupSpec("web.yml", "web", Optional.empty(), Optional.empty(), 0, List.of(spec)),
         Duration.ofSeconds(30),

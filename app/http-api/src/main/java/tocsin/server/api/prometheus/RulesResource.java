@@ -53,10 +53,12 @@ public final class RulesResource {
             .filter(group -> !group.rules().isEmpty())
             .toList();
     GroupPage page = GroupPage.of(groups, parameters);
+    List<RuleGroupView> shown =
+        withoutAlerts ? page.groups() : rules.withCurrentValues(page.groups());
     return Envelope.data(json -> {
       json.writeStartObject();
       json.writeArrayFieldStart("groups");
-      for (RuleGroupView group : page.groups()) {
+      for (RuleGroupView group : shown) {
         RuleWriter.group(json, group, withoutAlerts);
       }
       json.writeEndArray();

@@ -96,7 +96,8 @@ final class RulesResourceTest {
                 new Errors(List.of(conventions)),
                 conventions,
                 new RulesResource(
-                    new RuleService(() -> GROUPS, List::of, List::of, List::of), Parser::selector)),
+                    new RuleService(() -> GROUPS, same -> same, List::of, List::of, List::of),
+                    Parser::selector)),
             new PrometheusRegistry());
   }
 

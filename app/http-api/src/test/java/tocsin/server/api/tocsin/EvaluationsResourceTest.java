@@ -25,7 +25,8 @@ class EvaluationsResourceTest {
   @Test
   void listsTheAlertsThatLateSamplesAffected() throws Exception {
     var resource =
-        new EvaluationsResource(new RuleService(this::groups, List::of, List::of, List::of));
+        new EvaluationsResource(
+            new RuleService(this::groups, same -> same, List::of, List::of, List::of));
     var response =
         RequestScope.within(
             Optional.empty(),
@@ -56,7 +57,8 @@ class EvaluationsResourceTest {
             List.of(),
             RuleGroupView.History.NONE,
             Optional.empty(),
-            List.of(late));
+            List.of(late),
+            "");
     var group =
         new RuleGroupSpec("r.yml", "g", Optional.empty(), Optional.empty(), 0, List.of(spec));
     return List.of(

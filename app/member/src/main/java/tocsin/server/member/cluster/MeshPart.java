@@ -48,6 +48,9 @@ public final class MeshPart {
   /// The capability of members that report how their files differ from what they run.
   public static final String FILE_DIFFERENCES = "file-differences";
 
+  /// The capability of members that give the current values of their rules' alerts.
+  public static final String ALERT_VALUES = "alert-values";
+
   /// The capability of members that compare their faults with a peer's.
   public static final String FAULT_REPORTS = "fault-reports";
 
@@ -115,6 +118,7 @@ public final class MeshPart {
                 HistoryReplication.CAPABILITY,
                 SOURCE_DEFAULTS,
                 FILE_DIFFERENCES,
+                ALERT_VALUES,
                 FAULT_REPORTS,
                 TRACE_CONTEXT));
     capabilities.addAll(FOR_0_9_0);
@@ -284,7 +288,7 @@ public final class MeshPart {
   }
 
   /// The live members, for use on `loop`.
-  public ClusterView cluster(EventLoop loop) {
+  public MeshClusterView cluster(EventLoop loop) {
     return new MeshClusterView(links, mesh, loop);
   }
 

@@ -10,10 +10,11 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tocsin.cluster.ClusterTiming;
-import tocsin.cluster.ClusterView;
 import tocsin.cluster.RendezvousHash;
 import tocsin.config.settings.Settings;
 import tocsin.loop.EventLoop;
+import tocsin.mesh.MeshClusterView;
+import tocsin.mesh.wire.Lane;
 import tocsin.quota.Quotas;
 import tocsin.rules.AlertSink;
 import tocsin.rules.GroupOwnership;
@@ -35,17 +36,19 @@ import tocsin.server.member.environment.Work;
 
 /// Wires the rule manager and its event loop.
 public final class RulesPart {
-
   private static final Logger LOG = LoggerFactory.getLogger(RulesPart.class);
   private static final int LOOP_LIMIT = 100_000;
   private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(5);
 
   private final RuleManager rules;
+  private final OwnerValues values;
   private final RoutedStorages storages;
   private final String externalUrl;
   private final IngestionDelays delays = new IngestionDelays();
 
-  private RulesPart(RuleManager rules, RoutedStorages storages, String externalUrl) {
+  private RulesPart(
+      RuleManager rules, OwnerValues values, RoutedStorages storages, String externalUrl) {
+    this.values = values;
     this.storages = storages;
     this.rules = rules;
     this.externalUrl = externalUrl;
@@ -61,7 +64,7 @@ public final class RulesPart {
       Joined with, Settings own, String externalUrl, Environment environment) {
     Executor io = environment.executor("rule", Work.EVALUATIONS);
     EventLoop loop = environment.loop("rules", LOOP_LIMIT);
-    ClusterView cluster = with.mesh().cluster(loop);
+    MeshClusterView cluster = with.mesh().cluster(loop);
     RuleManager rules =
         RuleManager.open(
                 new RuleDependencies(
@@ -79,7 +82,10 @@ public final class RulesPart {
                 environment.memory())
             .join();
     environment.opened("rules", () -> drain(rules, environment));
-    return new RulesPart(rules, with.storages(), externalUrl);
+    var values =
+        new OwnerValues(
+            rules, with.mesh().channel(MeshPart.ALERT_VALUES, Lane.HISTORY), environment, io);
+    return new RulesPart(rules, values, with.storages(), externalUrl);
   }
 
   private static void drain(RuleManager rules, Environment environment)
@@ -107,7 +113,7 @@ public final class RulesPart {
   }
 
   /// Ranks members by rendezvous hash.
-  private record ByRank(ClusterView cluster) implements GroupOwnership {
+  private record ByRank(MeshClusterView cluster) implements GroupOwnership {
     @Override
     public String self() {
       return cluster.self();
@@ -132,6 +138,11 @@ public final class RulesPart {
     public boolean isSteady(String peer) {
       return !cluster.isFlapping(peer)
           && cluster.lag(peer).compareTo(ClusterTiming.DEFAULT.ackTimeout()) <= 0;
+    }
+
+    @Override
+    public boolean isSilent(String peer) {
+      return cluster.isSilent(peer);
     }
 
     @Override
@@ -194,6 +205,12 @@ public final class RulesPart {
   /// The current state of all groups.
   public List<RuleGroupView> groups() throws InterruptedException {
     return LoopCalls.await(rules.groups());
+  }
+
+  /// The same groups, with the values and annotations that their alerts have on their owners.
+  public List<RuleGroupView> withCurrentValues(List<RuleGroupView> groups)
+      throws InterruptedException {
+    return values.of(groups);
   }
 
   public RoutedStorages storages() {

@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import tocsin.labels.Scope;
 import tocsin.rules.RuleAlert;
 import tocsin.rules.RuleGroupView;
@@ -16,6 +18,7 @@ import tocsin.yaml.Problems.Problem;
 /// The state of the rule groups in a scope. The server's own groups are no team's.
 public final class RuleService {
   private final Read<List<RuleGroupView>> groups;
+  private final CurrentValues values;
   private final Read<List<List<String>>> cycles;
   private final Supplier<List<RuleMemberView>> members;
   private final Supplier<List<Quarantined>> quarantined;
@@ -24,6 +27,12 @@ public final class RuleService {
   @FunctionalInterface
   public interface Read<T> {
     T get() throws InterruptedException;
+  }
+
+  /// Gives the alerts of groups the values and annotations of their last evaluation.
+  @FunctionalInterface
+  public interface CurrentValues {
+    List<RuleGroupView> of(List<RuleGroupView> groups) throws InterruptedException;
   }
 
   /// A rule file with errors.
@@ -68,10 +77,12 @@ public final class RuleService {
   /// Each argument supplies the state of all teams.
   public RuleService(
       Read<List<RuleGroupView>> groups,
+      CurrentValues values,
       Read<List<List<String>>> cycles,
       Supplier<List<RuleMemberView>> members,
       Supplier<List<Quarantined>> quarantined) {
     this.groups = groups;
+    this.values = values;
     this.cycles = cycles;
     this.members = members;
     this.quarantined = quarantined;
@@ -82,13 +93,22 @@ public final class RuleService {
     return groups.get().stream().filter(group -> group.spec().isWithin(scope)).toList();
   }
 
+  /// The same groups for a reader of their alerts' values and annotations. It can ask peers.
+  public List<RuleGroupView> withCurrentValues(List<RuleGroupView> shown)
+      throws InterruptedException {
+    return values.of(shown);
+  }
+
   /// The pending and firing alerts whose labels are in the scope, whoever owns their rules.
   public List<RuleAlert> alerts(Optional<Scope> scope) throws InterruptedException {
-    return groups.get().stream()
-        .flatMap(group -> group.rules().stream())
-        .flatMap(rule -> rule.alerts().stream())
-        .filter(alert -> scope.isEmpty() || scope.get().contains(alert.labels()))
-        .toList();
+    Predicate<RuleAlert> inScope = alert -> scope.isEmpty() || scope.get().contains(alert.labels());
+    List<RuleGroupView> shown =
+        groups.get().stream().filter(group -> alertsOf(group).anyMatch(inScope)).toList();
+    return values.of(shown).stream().flatMap(RuleService::alertsOf).filter(inScope).toList();
+  }
+
+  private static Stream<RuleAlert> alertsOf(RuleGroupView group) {
+    return group.rules().stream().flatMap(rule -> rule.alerts().stream());
   }
 
   /// The keys of the groups in each dependency cycle.
@@ -149,6 +169,7 @@ public final class RuleService {
                 .filter(group -> group.spec().file().startsWith(prefix))
                 .map(group -> inFile(group, group.spec().file().substring(prefix.length())))
                 .toList(),
+        values,
         cycles,
         members,
         quarantined);

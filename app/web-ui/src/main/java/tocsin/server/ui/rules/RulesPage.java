@@ -150,7 +150,8 @@ public final class RulesPage {
     String kind = parameters.getOrDefault("state", List.of("all")).getFirst();
     String search = parameters.getOrDefault("search", List.of("")).getFirst().strip();
     int page = Paging.page(parameters.getOrDefault("page", List.of("1")).getFirst());
-    Model model = model(rules.groups(RequestScope.current()), kind, search, page);
+    List<RuleGroupView> groups = rules.withCurrentValues(rules.groups(RequestScope.current()));
+    Model model = model(groups, kind, search, page);
     return render.answer(new Page("rules", "Rules", "Rules", 5, model), uri, headers);
   }
 

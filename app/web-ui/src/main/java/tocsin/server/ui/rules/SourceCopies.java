@@ -74,6 +74,7 @@ final class SourceCopies {
         all.stream().flatMap(rule -> rule.alerts().stream()).toList(),
         shown.history(),
         shown.lateData(),
-        all.stream().flatMap(rule -> rule.lateAlerts().stream()).toList());
+        all.stream().flatMap(rule -> rule.lateAlerts().stream()).toList(),
+        shown.key());
   }
 }
