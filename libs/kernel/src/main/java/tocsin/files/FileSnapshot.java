@@ -3,6 +3,7 @@ package tocsin.files;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -66,6 +67,12 @@ public record FileSnapshot(Map<String, byte[]> contents, Map<String, List<String
             glob + IN + folder,
             () -> disk.call().stream().map(Path::toString).toList());
     return names.stream().map(Path::of).toList();
+  }
+
+  /// Whether it has every file of another snapshot, with the same content.
+  public boolean includes(FileSnapshot other) {
+    return other.contents.entrySet().stream()
+        .allMatch(file -> Arrays.equals(file.getValue(), contents.get(file.getKey())));
   }
 
   /// The patterns that the load has searched for.

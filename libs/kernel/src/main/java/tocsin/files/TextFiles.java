@@ -33,16 +33,20 @@ public final class TextFiles {
 
   private static byte[] fromDisk(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      byte[] content = in.readNBytes(MAX_BYTES + 1);
-      if (content.length > MAX_BYTES) {
-        throw new IOException(
-            "the file has more than "
-                + MAX_BYTES
-                + " bytes; the limit is a sixteenth of the heap, and at most 64"
-                + " MiB");
-      }
-      return content;
+      return bytes(in);
     }
+  }
+
+  /// The content of a stream, with the same limit.
+  public static byte[] bytes(InputStream in) throws IOException {
+    byte[] content = in.readNBytes(MAX_BYTES + 1);
+    if (content.length > MAX_BYTES) {
+      throw new IOException(
+          "the file has more than "
+              + MAX_BYTES
+              + " bytes; the limit is a sixteenth of the heap, and at most 64 MiB");
+    }
+    return content;
   }
 
   /// The text of a file's bytes, without a byte order mark.

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.common.ScalarStyle;
@@ -72,6 +73,15 @@ public final class YamlReader {
   /// @param linesBefore the number of lines that precede the part
   public static List<YamlNode> read(
       String file, String text, int linesBefore, Predicate<YamlNode> readsAll, Problems problems) {
+    if (!RequestMemory.isCharging()) {
+      try {
+        return new RequestMemory(new HeapGuard())
+            .call(() -> read(file, text, linesBefore, readsAll, problems));
+      } catch (RejectedExecutionException e) {
+        problems.add(new Problem(file, 0, "", "is too large: " + e.getMessage()));
+        return List.of();
+      }
+    }
     try {
       return readRepairing(file, text, linesBefore, readsAll, problems);
     } catch (YamlEngineException e) {

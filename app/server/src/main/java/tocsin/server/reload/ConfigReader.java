@@ -124,16 +124,20 @@ public final class ConfigReader {
   ///
   /// @throws StartException with one line for each error
   public Configuration read() throws StartException {
-
     try {
       return new RequestMemory(new ReloadAllowance()).call(this::readFirst);
     } catch (RejectedExecutionException e) {
-      throw new StartException("the configuration is too large: " + e.getMessage(), e);
+      throw tooLarge(file, e);
     }
   }
 
-  /// Reads all files at start-up, when there is nothing to protect and an estimate of memory must
-  /// not prevent the start.
+  private static StartException tooLarge(Path path, RejectedExecutionException e) {
+    var problem = new Problems.Problem(path.toString(), 0, "", "is too large: " + e.getMessage());
+    return new StartException(Problems.lines(List.of(problem)), List.of(problem), e);
+  }
+
+  /// Reads all files when there are no others to use, so an estimate of memory must not refuse
+  /// them.
   public Configuration readFirst() throws StartException {
     Set<String> asText = differing;
     var variables = new LabelVariables(asText);
@@ -230,7 +234,11 @@ public final class ConfigReader {
           .log("The optional tocsin.yml does not exist; using the defaults");
       return OwnFile.NONE;
     }
-    return OwnFile.read(path, text(path), problems);
+    try {
+      return OwnFile.read(path, text(path), problems);
+    } catch (RejectedExecutionException e) {
+      throw tooLarge(path, e);
+    }
   }
 
   /// This is a search, so that the last valid configuration records that there was no such file.

@@ -16,6 +16,7 @@ import tocsin.config.web.WebConfig;
 import tocsin.config.web.WebConfigFile;
 import tocsin.files.FileSnapshot;
 import tocsin.server.flags.Options;
+import tocsin.server.member.configuration.Configuration;
 import tocsin.server.member.environment.StartException;
 
 /// The last valid version of a configuration, in the data directory.
@@ -73,6 +74,21 @@ public final class SavedSnapshot {
         throw failure;
       }
     }
+  }
+
+  /// Reads the configuration for a [#start]. If there is a copy to fall back on, files that differ
+  /// from it get no more memory than in a reload.
+  public Configuration load(ConfigReader reader, FileSnapshot files) throws StartException {
+    if (files.contents().isEmpty() && enabled && Files.exists(file)) {
+      try {
+        return files.call(reader::read);
+      } catch (StartException e) {
+        if (read().filter(saved -> !saved.includes(files)).isPresent()) {
+          throw e;
+        }
+      }
+    }
+    return files.call(reader::readFirst);
   }
 
   /// Judges a web configuration as a change of the saved one, so that a restart accepts nothing

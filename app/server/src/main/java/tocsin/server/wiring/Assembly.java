@@ -120,7 +120,7 @@ public final class Assembly {
     // Locked and checked first, because loading rule files can write to the data directory.
     DataDirectory home = lifecycle.opened("home", DataDirectory.open(settings.directory()));
     var reader = new ConfigReader(options, external, network, process);
-    Configuration first = files.call(reader::readFirst);
+    Configuration first = SavedSnapshot.ofConfiguration(options).load(reader, files);
     reader.accepted(first);
 
     var config = new ActiveConfiguration(first, settings, InstantSource.system());
@@ -162,6 +162,7 @@ public final class Assembly {
     var rules =
         new RuleService(
             member.rules()::groups,
+            member.rules()::withCurrentValues,
             member.rules()::cycles,
             member.rules()::members,
             reader::quarantined);

@@ -15,7 +15,7 @@ public final class CommandFiles {
   /// Reads all of standard input.
   public static String text(InputStream in) {
     try {
-      return TextFiles.decode(in.readAllBytes());
+      return TextFiles.decode(TextFiles.bytes(in));
     } catch (IOException e) {
       throw new CommandException("cannot read standard input: " + e.getMessage());
     }

@@ -2,7 +2,6 @@ package tocsin.server.cli.routingtest;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import tocsin.alert.Alert;
 import tocsin.files.FileErrors;
+import tocsin.files.TextFiles;
 import tocsin.loop.VirtualLoop;
 import tocsin.notify.Peers;
 import tocsin.oncall.BuiltInAlerts;
@@ -92,10 +92,7 @@ final class SimulatedOnCall {
     try {
       var content =
           CalendarReader.read(
-              Files.readAllBytes(file),
-              schedule(name).location(),
-              start,
-              start.plus(Roster.HORIZON));
+              TextFiles.bytes(file), schedule(name).location(), start, start.plus(Roster.HORIZON));
       if (!content.warnings().isEmpty()) {
         throw new IOException(String.join("; ", content.warnings()));
       }
