@@ -26,20 +26,6 @@ final class FloorTest {
     }
   }
 
-  /// After a partition, a plain member starts a `for` timer two evaluations too early. The real
-  /// page comes on time, one settle time of 45 s after the incident's start.
-  @Test
-  @Tag("soak")
-  void aPrematurePageOfPlainMembersCanCountAsABreach() {
-    Floor floor = Floor.of(109_000_007);
-
-    assertThat(floor.verdict().violations()).isEmpty();
-    assertThat(floor.breaches())
-        .singleElement()
-        .asString()
-        .containsPattern("start=.*00:10:39.568Z.* at fast: .*00:11:24.* of .*00:10:54");
-  }
-
   /// A run without a fault must pass, and every run must keep the floor. Of all runs, one in a
   /// hundred may have another violation.
   @Test

@@ -427,9 +427,39 @@ final class Judge {
         && lackedSamples(statedEnd, statedEnd)) {
       quiet = statedEnd;
     }
-    if (page.closed().isAfter(dueBy(quiet, delay))) {
-      report(Kind.LATE_RESOLUTION, "%s was due by %s in %s", page, dueBy(quiet, delay), ofAlert);
+    Instant due = afterMutes(page, dueBy(quiet, delay));
+    if (page.closed().isAfter(due)) {
+      report(Kind.LATE_RESOLUTION, "%s was due by %s in %s", page, due, ofAlert);
     }
+  }
+
+  /// A resolution that is inhibited is not sent alone while a notified alert of its group fires. It
+  /// is then due at the flush after the inhibitor's end.
+  private Instant afterMutes(Page page, Instant unmuted) {
+    Duration delay = delayOf(page.receiver());
+    Instant due = unmuted;
+    for (Incident source : sourcesOf(page.first().labels())) {
+      Instant over = Instants.earlier(source.end(), end);
+      if (source.start().isBefore(due)
+          && over.plus(delay).isAfter(due)
+          && hasFiringNeighbour(page, source)) {
+        due = deadline(over, delay);
+      }
+    }
+    return due;
+  }
+
+  /// Whether another alert of a page's group was notified, and fired during an incident.
+  private boolean hasFiringNeighbour(Page page, Incident during) {
+    Labels alert = page.first().labels();
+    return page.receiver().equals("default")
+        && incidents.stream()
+            .filter(each -> each.labels().get(Labels.ALERT_NAME).equals(MemberScenario.INHIBITED))
+            .filter(each -> !each.labels().equals(alert))
+            .filter(
+                each -> each.start().isBefore(during.end()) && each.end().isAfter(during.start()))
+            .flatMap(each -> pagesOf(each, page.receiver()).stream())
+            .anyMatch(other -> other.opened().isBefore(during.end()));
   }
 
   /// A member says that it is cut off only while it is, and takes that back afterwards.

@@ -17,8 +17,6 @@ final class MemberScenarioTest {
   /// Passes under every kind of fault.
   private static final long SEED = 0;
 
-  private static final long FAILS_WHEN_STARVED = 1;
-
   @Test
   void receiversGetWhatThePlainFoldGives() {
     assertPasses(SEED, Faults.NONE);
@@ -48,6 +46,7 @@ final class MemberScenarioTest {
           """
           NONE            |      1 | a blip follows an incident
           NONE            |      2 | an inhibiting alert is held
+          NONE            |     14 | a resolution is inhibited while its group fires
           JITTER          |      8 | a group moves before its last results do
           JITTER          |   8014 | all members claim a group that has changed
           SPARSE          |   8012 | a changed group moves before its last results do
@@ -166,19 +165,7 @@ final class MemberScenarioTest {
   @EnumSource
   @Tag("soak")
   void aRangeOfSeedsPasses(Faults faults) {
-    seeds()
-        .filter(seed -> faults != Faults.STARVATION || seed != FAILS_WHEN_STARVED)
-        .forEach(seed -> assertPasses(seed, faults));
-  }
-
-  /// A fault, which rare-faults.md lists.
-  @Test
-  @Tag("soak")
-  void starvationCanLeaveAnExtraPendingSample() {
-    assertThat(MemberScenario.run(FAILS_WHEN_STARVED, Faults.STARVATION).violations())
-        .hasSize(9)
-        .allSatisfy(violation ->
-            assertThat(violation).asString().contains("WRONG_RECORD", "00:17:54.568Z", "ALERTS"));
+    seeds().forEach(seed -> assertPasses(seed, faults));
   }
 
   @ParameterizedTest(name = "{0} {1} at {2} s: {3}")
