@@ -210,7 +210,8 @@ public final class DeliveryMachine {
   }
 
   /// Handles a failed attempt: it backs off, tries a substitute or a newer flush at once, or gives
-  /// up. The lease is released between attempts, because a peer may be able to reach the receiver.
+  /// up. The lease is released, because a peer may be able to reach the receiver. Only a substitute
+  /// that follows at once keeps it.
   private void onFailure(SendFailure failure) {
     if (!(phase instanceof Sending(var sent, boolean superseded))) {
       return;
