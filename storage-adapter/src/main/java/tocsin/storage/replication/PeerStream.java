@@ -33,6 +33,7 @@ final class PeerStream {
   private volatile Cursor cursor = Cursor.NONE;
   private volatile List<Source> sources = List.of();
   private final AtomicBoolean storeReplaced = new AtomicBoolean();
+  private final AtomicBoolean answered = new AtomicBoolean();
 
   /// Every change that the peer had at this time is applied.
   private volatile long currentNanos;
@@ -108,14 +109,21 @@ final class PeerStream {
     return storeReplaced.getAndSet(false);
   }
 
+  /// Whether the peer has answered since the last call.
+  boolean takeAnswered() {
+    return answered.getAndSet(false);
+  }
+
   boolean isCurrent() {
     return local.nanos() - currentNanos < settings.peerTimeout().toNanos();
   }
 
-  /// Whether a stream that is not current has only lost its answers, and for less time than failure
-  /// detection takes. A peer that outlasts that is running, and may be the only one with a write.
-  boolean awaitsFailureDetection() {
-    return wasLevel && local.nanos() - answeredNanos < settings.silenceLimit().toNanos();
+  /// Whether it is not current for lack of answers alone, and for less time than failure detection
+  /// takes. A peer that outlasts that is running, and may be the only one with a write.
+  boolean isSilent() {
+    return !isCurrent()
+        && wasLevel
+        && local.nanos() - answeredNanos < settings.silenceLimit().toNanos();
   }
 
   /// Whether this stream's peer has received samples from another's, well after that one last
@@ -167,6 +175,7 @@ final class PeerStream {
     sources = response.sources();
     cursor = response.cursor();
     answeredNanos = local.nanos();
+    answered.set(true);
     wasLevel = response.backlogMillis() == 0;
     currentNanos = sentNanos - TimeUnit.MILLISECONDS.toNanos(response.backlogMillis());
   }

@@ -266,7 +266,8 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
     // Read first: a stream reports a gap before it moves its cursor past it.
     var cursors = new HashMap<String, Cursor>();
     streams.forEach((peer, stream) -> cursors.put(peer, stream.cursor()));
-    if (streams.values().stream().anyMatch(PeerStream::takeStoreReplaced)) {
+    if (streams.values().stream()
+        .anyMatch(stream -> stream.takeStoreReplaced() || takeSilence(stream))) {
       // As when a peer is lost, its last batches may have reached only one of the others.
       streams.values().forEach(stream -> stream.require(Need.REPAIR));
     }
@@ -282,6 +283,11 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
         .allMatch(stream -> stream.isCurrent() && stream.gap().need() == Need.NOTHING)) {
       local.progress().advance(cursors, hasAllSeries);
     }
+  }
+
+  /// Returns true once when this member goes on without a silent peer.
+  private boolean takeSilence(PeerStream stream) {
+    return stream.isSilent() && !isBehind(stream) && stream.takeAnswered();
   }
 
   /// Such samples keep arriving for as long as the members' views differ, so the copies are spaced.
@@ -351,7 +357,7 @@ public final class SampleReplication implements SampleCoverage, AutoCloseable {
       return false;
     }
     List<PeerStream> witnesses = streams.values().stream().filter(PeerStream::isCurrent).toList();
-    return !stream.awaitsFailureDetection()
+    return !stream.isSilent()
         || witnesses.isEmpty()
         || witnesses.stream().anyMatch(witness -> witness.hasHeardMoreOf(stream));
   }
