@@ -63,7 +63,19 @@ final class IncidentChecker {
     this.alert = alert;
     incidents = incidentsOf(alert);
     notifications =
-        evidence.notifications().stream().filter(each -> each.alert().equals(alert)).toList();
+        evidence.notifications().stream()
+            .filter(each -> each.alert().equals(alert))
+            .map(this::withItsStart)
+            .toList();
+  }
+
+  /// An incident from a backlog that is queued a second time has a start one millisecond earlier.
+  private Notification withItsStart(Notification sent) {
+    Instant start = sent.startsAt().plusMillis(1);
+    boolean isQueuedAgain =
+        disturbances.lackedSamples(start)
+            && incidents.stream().anyMatch(each -> each.start().equals(start));
+    return isQueuedAgain ? new Notification(alert, sent.at(), sent.firing(), start) : sent;
   }
 
   private List<Incident> incidentsOf(Alert wanted) {

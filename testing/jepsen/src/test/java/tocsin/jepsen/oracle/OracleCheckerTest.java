@@ -206,6 +206,19 @@ final class OracleCheckerTest {
   }
 
   @Test
+  void aPageThatBeginsAMillisecondBeforeAnIncidentOfABacklogIsARepeat() {
+    incident(THRESHOLD, 100, 200);
+    notified(THRESHOLD, 100, 105, 320);
+    notifications.add(
+        new Notification(new Alert(THRESHOLD, "a"), at(310), true, at(100).minusMillis(1)));
+    assertThat(problems()).containsExactly("false");
+    fault(SampleFault.SENDER_LAG, 50, 300);
+    assertThat(problems()).containsExactly("repeated");
+    fault(SampleFault.CUT_OFF, 305, 400);
+    assertThat(problems()).isEmpty();
+  }
+
+  @Test
   void anIncidentInABacklogMustBeNotifiedWithItsStart() {
     fault(SampleFault.SENDER_LAG, 50, 300);
     incident(THRESHOLD, 100, 200);
