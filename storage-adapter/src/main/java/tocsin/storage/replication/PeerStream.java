@@ -40,7 +40,7 @@ final class PeerStream {
 
   private volatile long answeredNanos;
 
-  /// Whether the last response had all the changes that the peer had.
+  /// Whether the last response had all the changes that the peer had, and is stored.
   private volatile boolean wasLevel;
 
   /// What must be copied from the peer, in ascending urgency.
@@ -148,6 +148,7 @@ final class PeerStream {
                 position,
                 withRecorded,
                 storedFrom));
+    wasLevel = false;
     if (response.gap()) {
       require(missedWrites(response.cursor()) ? Need.CATCH_UP : Need.REPAIR);
     }
