@@ -48,18 +48,19 @@ final class DowntimeTest {
   }
 
   /// A known limit: a target that begins in the first current evaluation is not found late, so it
-  /// waits for its inhibitor only if `group_wait` outlasts the settle time. Which seeds show that
-  /// changes with the order of events, so the search starts at the last one that did.
+  /// waits for its inhibitor only if `group_wait` outlasts the settle time.
   @Test
   void anInhibitorCanComeTooLateUnlessItsRuleIsFirst() {
-    String targetFirst = RULES.formatted(TARGET, SOURCE);
-    long pages =
-        LongStream.range(293, 493)
-            .filter(seed -> pagedAfterwards(targetFirst, 1, seed).contains("HostDown"))
-            .findFirst()
-            .orElseThrow(() -> new AssertionError("no seed shows the limit"));
+    assertThat(pagedAfterwards(RULES.formatted(TARGET, SOURCE), 1, 480)).contains("HostDown");
 
-    noInhibitedIncidentPagesAfterwards(1, pages);
+    noInhibitedIncidentPagesAfterwards(1, 480);
+  }
+
+  /// A known limit: a backlog arrives between the queries of one missed evaluation, so the
+  /// inhibitor ends one evaluation before its target.
+  @Test
+  void aBacklogThatArrivesBetweenTwoRulesCanCauseAnExtraPage() {
+    assertThat(pagedAfterwards(RULES.formatted(SOURCE, TARGET), 1, 336)).contains("HostDown");
   }
 
   /// The names of the alerts that are notified as firing once the members have gone down.

@@ -23,7 +23,7 @@ final class PlantedFaultTest {
           store       | storage.local.Replay#sample                  | CRASHES_AND_LAG | 1 | WRONG_RECORD
           replication | storage.replication.PeerStream#apply         | NONE            | 0 | WRONG_RECORD FALSE_PAGE
           rules       | rules.replicated.RuleStates#put              | CRASHES         | 0 | MISSED_PAGE
-          alert queue | server.member.rules.RuleAlertQueue#addMissed | LAG             | 6 | MISSED_PAGE
+          alert queue | server.member.rules.RuleAlertQueue#add       | LAG             | 6 | MISSED_PAGE
           pipeline    | inhibit.Inhibitor#observe                    | NONE            | 0 | INHIBITED_PAGE
           mesh        | mesh.MapReplica#receive                      | NONE            | 0 | DUPLICATE
           """)
